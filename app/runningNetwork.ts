@@ -37,11 +37,14 @@ import { ledgerOptions, ledgerPlace } from './store/ledgerOptions.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
 import { retentionOptions } from './store/retentionOptions.ts';
 import { StoreUpkeep } from './store/storeUpkeep.ts';
+import { verifyStore } from './store/storeVerification.ts';
+import { verifierPath } from './store/verifierPath.ts';
 import { watchStore } from './store/storeWatch.ts';
 import { watchReplicas } from './store/watchReplicas.ts';
 import { NetworkIndexThread } from './threads/networkIndexThread.ts';
 import type { MovableWork } from './threads/threads.ts';
 import { createProbeMetrics } from '#server/health/probeMetrics.ts';
+import { createVerificationMetrics } from '#server/health/verificationMetrics.ts';
 
 /**
  * How often to poll a shared store that had no work. Each process summarises its own records, so a poll finds only what another process has
@@ -114,6 +117,7 @@ export async function startNetwork(
     // These metrics are needed here only without a server, because a server creates them for each network.
     createBacklogMetrics(registry, store);
     createProbeMetrics(registry, store);
+    createVerificationMetrics(registry, store);
   }
   let written = 0;
   const onWritten = (count: number): void => void (written += count);
@@ -124,6 +128,7 @@ export async function startNetwork(
   const thread = copy.isCopy ? undefined : new NetworkIndexThread({ store: storeAccess(options), place }, logger);
   let upkeep: StoreUpkeep | null = null;
   let otlpExport: OtlpExport | null = null;
+  let endVerification: (() => Promise<void>) | null = null;
   try {
     // Start the export before the collector, so that every collected transaction is sent.
     otlpExport = collects ? await startOtlpExport(options, name, { store, logger, registry }) : null;
@@ -137,6 +142,8 @@ export async function startNetwork(
       const { summaries } = upkeep;
       collector =
         plan && (await MovableCollector.start(plan, { store, round, logger, summaries, onWritten }, registry));
+      endVerification =
+        plan === null && !copy.isCopy ? verifyStore(verifierPath(options), { store, summaries, logger }) : null;
     }
   } catch (error) {
     closeRound();
@@ -230,6 +237,7 @@ export async function startNetwork(
         }
         await collector?.stop();
       } finally {
+        await endVerification?.();
         await replicas?.stop();
         await endEarlierUpkeep?.();
         await upkeep?.stop();

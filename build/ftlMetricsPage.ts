@@ -16,6 +16,7 @@ import { createPushGauge } from '#server/monitoring/push/alertPush.ts';
 import { Scraper } from '#server/monitoring/scraping/scraper.ts';
 import { createTraceGauges } from '#server/traceMetrics/metrics.ts';
 import { createProbeMetrics } from '#server/health/probeMetrics.ts';
+import { createVerificationMetrics } from '#server/health/verificationMetrics.ts';
 
 /** The metrics, grouped by the component that exports them. */
 const PARTS: readonly (readonly [title: string, about: string, declare: (registry: Registry) => void])[] = [
@@ -55,6 +56,11 @@ const PARTS: readonly (readonly [title: string, about: string, declare: (registr
     (all) => createBeatsMetrics(all, { connections: () => 0, waiting: () => 0 }),
   ],
   ['Probes', 'With `--probe`.', (all) => createProbeMetrics(all, { probes: async () => [] })],
+  [
+    'Verification',
+    'What FTL has [verified](verification.md) of each channel.',
+    (all) => createVerificationMetrics(all, { checkpoints: async () => new Map() }),
+  ],
   ['Inbox', 'With `--inbox`.', createInboxMetrics],
   ['OpenTelemetry export', 'With `--otlp-export`.', (all) => createExportMetrics(all, () => NOTHING_SENT)],
   [

@@ -98,7 +98,7 @@ async function startSources(
   const lags = () => sources.flatMap((source) => [...(source.lags?.() ?? [])]);
   const fileLags = () => lags().filter((lag) => 'file' in lag);
   const context = createContext(options, modules, fileLags);
-  const { pipeline, deadLetters, clock, nodes, masks, history } = context;
+  const { pipeline, deadLetters, clock, nodes, masks, history, verification } = context;
   const { store, round } = modules;
   const stopping = new AbortController();
   const backfill = new ContentsBackfill(options, { ...modules, ...context });
@@ -126,7 +126,7 @@ async function startSources(
   } catch (error) {
     await stopSources();
     pipeline.abort();
-    await backfill.stop();
+    await Promise.all([backfill.stop(), verification?.stop()]);
     removeCollectorMetrics(modules.registry);
     throw error;
   }
@@ -140,6 +140,14 @@ async function startSources(
       sources.every((source) => source.carries !== 'blocks' || source.caughtUp)
     ) {
       masks.settle();
+    }
+  };
+  // The ledgers that the sources open are the first place to look for blocks that were stored without being verified.
+  let isVerifyingStore = false;
+  const verifyStore = () => {
+    if (!isVerifyingStore && sources.every((source) => source.carries !== 'blocks' || source.caughtUp)) {
+      isVerifyingStore = true;
+      void verification?.settle();
     }
   };
   const scopes = sources.flatMap((source) => source.scope ?? []);
@@ -175,6 +183,7 @@ async function startSources(
     !marker.hasBacklog &&
     backfill.caughtUp &&
     history.caughtUp &&
+    (verifyStore(), verification?.caughtUp !== false) &&
     pipeline.idle;
   const isRelief = modules.followedSince !== undefined;
   const unread = new UnreadMarker({ ...marking, heartbeats, isRelief, lags, hasOldBlocks });
@@ -184,6 +193,7 @@ async function startSources(
   const observesNodes = () => sources.some((source) => source.carries !== 'spans');
   const steps = [
     round.join('mark', settleMasks, MASK_POLL_MS),
+    round.join('mark', verifyStore, MASK_POLL_MS),
     round.join('mark', () => (observesNodes() ? pipeline.mark(heartbeat) : undefined), HEARTBEAT_MS),
     round.join('mark', () => marker.tick(), READ_MARK_MS.every),
     round.join('mark', () => unread.tick(), UNREAD_MARK_MS),
@@ -221,7 +231,7 @@ async function startSources(
       marker.stop();
       // Stop the sources first, then drain the pipeline.
       stopping.abort();
-      await Promise.all([stopSources(), backfill.stop(), history.stop()]);
+      await Promise.all([stopSources(), backfill.stop(), history.stop(), verification?.stop()]);
       await pipeline.drain();
     } finally {
       signal?.removeEventListener('abort', abort);

@@ -11,6 +11,9 @@ import { type NodeEntry, parseNodes } from './nodesFile.ts';
 import type { CollectorModules, CommonOptions } from './options.ts';
 import { DEAD_LETTER_DEFAULTS, DeadLetters } from './pipeline/deadLetters.ts';
 import { PIPELINE_DEFAULTS, type PipelineOptions, RecordPipeline } from './pipeline/recordPipeline.ts';
+import type { RecordStore } from './pipeline/storeWriter.ts';
+import type { VerifiedStore } from './verification/catchUp.ts';
+import { Verification } from './verification/verification.ts';
 
 /** The modules that `startCollector` and `importAll` share. */
 export interface CollectorContext {
@@ -20,6 +23,7 @@ export interface CollectorContext {
   readonly pipeline: RecordPipeline;
   readonly blocks: BlockSource;
   readonly history: History;
+  readonly verification: Verification | undefined;
   readonly masks: MaskWatch;
   readonly ignore: (path: string) => boolean;
   readonly clock: () => number;
@@ -67,12 +71,24 @@ export function createContext(
   const masks = new MaskWatch(options.contents?.masks ?? options.masksWithoutContents ?? [], pipeline);
   const newDecoder = () => new BlockSource({ ...blockOptions(options), maskObserver: masks });
   const blocks = newDecoder();
+  const verification =
+    options.verification &&
+    new Verification(options.verification, {
+      store: store as RecordStore & VerifiedStore,
+      openVerifier: modules.openVerifier,
+      save(records, marks) {
+        pipeline.addRecords(records);
+        marks.forEach((mark) => pipeline.mark(mark));
+      },
+      logger,
+      clock,
+    });
   const history = new History(
     { ...HISTORY_DEFAULTS, ...options.history },
-    { store, pipeline, blocks, newDecoder, deadLetters, metrics, logger, clock },
+    { store, pipeline, blocks, newDecoder, verification, deadLetters, metrics, logger, clock },
   );
   const ignore = ownFiles(letters?.path, options.lines?.path);
-  return { nodes, metrics, deadLetters, pipeline, blocks, history, masks, ignore, clock };
+  return { nodes, metrics, deadLetters, pipeline, blocks, history, verification, masks, ignore, clock };
 }
 
 export function blockOptions({ contents }: CommonOptions): BlockOptions {

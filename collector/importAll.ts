@@ -1,3 +1,4 @@
+import { orAborted } from '#base/race.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import { createContext } from './context.ts';
 import { removeCollectorMetrics } from './metrics.ts';
@@ -34,7 +35,10 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
   const giveUpMs = options.giveUpMs ?? IMPORT_GIVE_UP_MS;
   // An import reads oldest first, because nobody is waiting for its newest blocks.
   const history = { ...options.history, longBlocks: Infinity };
-  const context = createContext({ ...options, history }, { ...modules, summaries }, () => [], { giveUpMs });
+  const verification = { path: null, ...options.verification, blockPaths: options.paths };
+  const context = createContext({ ...options, history, verification }, { ...modules, summaries }, () => [], {
+    giveUpMs,
+  });
   const { pipeline, deadLetters, nodes, masks } = context;
   const abort = () => pipeline.abort();
   options.signal?.addEventListener('abort', abort, { once: true });
@@ -62,12 +66,16 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
       context,
     );
     masks.settle();
+    await pipeline.written();
+    await orAborted(context.verification!.settle(), options.signal).catch(() => {});
+    await context.verification!.stop();
     await pipeline.drain();
     const backoffMs = options.retryMs ?? WRITER_DEFAULTS.backoffMs;
     await summariseAll({ ...WRITER_DEFAULTS, backoffMs, giveUpMs }, modules, options.signal);
     return { ...files, ...pipeline.totals, deadLetters: deadLetters.count, unmatchedMasks: masks.unmatched };
   } catch (error) {
     pipeline.abort();
+    await context.verification!.stop();
     throw error;
   } finally {
     options.signal?.removeEventListener('abort', abort);

@@ -11,6 +11,8 @@ import type { HistoryOptions } from './history/historyOptions.ts';
 import type { LinesOptions } from './lines/lineKeeper.ts';
 import type { RecordStore } from './pipeline/storeWriter.ts';
 import type { ImportProgress } from './sources/importFiles.ts';
+import type { VerificationOptions } from './verification/verification.ts';
+import type { OpenVerifier } from './verification/verifierApi.ts';
 
 /** The options that `startCollector` and `importAll` share. */
 export interface CommonOptions {
@@ -42,6 +44,8 @@ export interface CommonOptions {
   readonly checkRecords?: boolean;
   /** Which blocks of ledgers come first, and which are left out. */
   readonly history?: Partial<HistoryOptions>;
+  /** Without it, blocks are not verified. It needs a store that also answers questions about blocks. */
+  readonly verification?: VerificationOptions;
   /** Without it, the contents of transactions are not collected. */
   readonly contents?: ContentsOptions;
   /** Masks that are set although no contents are collected. They still hide the values of differing endorsements. */
@@ -69,6 +73,7 @@ export interface CollectorModules {
   readonly logger: Logger;
   /** Returns milliseconds since 1970 (default: `Date.now`). */
   readonly clock?: () => number;
+  readonly openVerifier?: OpenVerifier;
   /** The store's inbox, if the collector is to read it. */
   readonly inbox?: Inbox;
   /** Input for `-` in `logs` (default: `process.stdin`). */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { BlockFault } from './record/blockFault.ts';
 import type { Frozen } from '#base/frozen.ts';
 import { BftAgreement } from './bftOrdering.ts';
 import { GOSSIP_METHODS, SIGNATURE_STATES } from './record/record.ts';
@@ -112,12 +113,17 @@ export const BlockDetails = BlockOverview.extend({
   signatures: z
     .object({ state: z.enum(SIGNATURE_STATES), reason: z.string().optional() })
     .nullable()
-    .describe(
-      "Whether the orderers' signatures satisfied the channel's configuration when the block was collected; null if unknown",
-    ),
+    .describe("Whether the orderers' signatures satisfy the channel's configuration; null if unknown"),
+  faults: z
+    .array(BlockFault)
+    .describe('The checks that copies of the block failed. Absent if there are none')
+    .optional(),
+  transactionsVerified: z
+    .boolean()
+    .describe('Whether FTL has confirmed the signatures, approvals, reads and validation code of each transaction'),
 });
-/** The server adds `previousHashMatches`, which needs the previous block. */
-export type BlockDetails = Omit<Frozen<z.infer<typeof BlockDetails>>, 'previousHashMatches'>;
+/** The server adds what needs more than the block's records. */
+export type BlockDetails = Omit<Frozen<z.infer<typeof BlockDetails>>, 'previousHashMatches' | 'transactionsVerified'>;
 
 /** How the proposer is known. */
 export type ProposerSource = NonNullable<BlockDetails['createdBySource']>;

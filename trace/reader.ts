@@ -1,5 +1,6 @@
 import type { BehaviourReader } from './behaviour/sums.ts';
 import type { BlockDetails, BlockOverview } from './block.ts';
+import type { ChannelVerification } from './checkpoints/verificationMarks.ts';
 import type { Contents } from './record/contents.ts';
 import type { KeyReader } from './keys/keyReader.ts';
 import type { StoredRecord } from './record/record.ts';
@@ -214,6 +215,8 @@ export interface LimitedReader extends TraceReader {
   lag(): Promise<Lag | null>;
   /** Since when the visible channels are complete; null if no blocks are missing. */
   completeness(): Promise<Completeness | null>;
+  /** What verification has found in the visible channels. */
+  verification(): Promise<ChannelVerification[]>;
 }
 
 /** A reader without limits. It also provides the evidence from which incidents are derived. */

@@ -23,6 +23,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import type { InputListen } from '#collector/inputServer.ts';
 import { storeFolder } from '../store/configuredStore.ts';
 import { keepsLines, linesPath } from '../store/rawLogs.ts';
+import { verifierPath } from '../store/verifierPath.ts';
 import type { CollectorPlan } from './collectorRun.ts';
 
 /** The options that `collect` and `import` have in common. */
@@ -156,6 +157,7 @@ export function collectorPlan(
     ...commonCollectorOptions(options),
     ...contentsOptions(options, [options.retention, options.contentsRetention]),
     history: historyOptions(options.since, options.retention),
+    verification: { path: verifierPath(options), blockPaths: options.blocks },
     ...unparsed,
     logs,
     ...pick(options, ['namespace', 'useNodeKeys', 'useSecrets']),

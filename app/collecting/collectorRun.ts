@@ -4,6 +4,7 @@ import type { Round } from '#base/round.ts';
 import type { CollectorOptions } from '#collector/openSources.ts';
 import type { Summaries } from '#store/summaryLoop.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { openVerifierInThread } from '../threads/verifierThread.ts';
 import type { MetricValues } from './summedMetrics.ts';
 import { StoreCollector } from './storeCollector.ts';
 
@@ -48,6 +49,7 @@ export async function startRun(
   const collector = await StoreCollector.start(options, {
     ...modules,
     registry,
+    openVerifier: openVerifierInThread,
     ...(inbox !== undefined && { inbox }),
     ...(followedSince !== undefined && { followedSince }),
   });

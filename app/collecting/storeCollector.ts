@@ -7,6 +7,7 @@ import { LOG_SPEC_PREFIX, REPLICA_PREFIX } from '#trace/checkpoints/replicaMarks
 import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import { ALERT_PREFIX } from '#trace/checkpoints/alertMarks.ts';
 import { METRIC_PREFIX } from '#trace/checkpoints/metricHistory.ts';
+import { VERIFICATION_PREFIX } from '#trace/checkpoints/verificationMarks.ts';
 import { StoreError } from '#store/errors.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
@@ -140,6 +141,9 @@ export class StoreCollector implements RunningCollector {
           refresh: (how) => store.refresh(how),
           backlog: (how) => store.backlog(how),
           network: () => store.network(),
+          channels: () => store.channels(),
+          blockGaps: (channel) => store.blockGaps(channel),
+          blockRecords: (channel, numbers) => store.blockRecords(channel, numbers),
           contents: (keys) => store.contents(keys),
           append: async (records, checkpoints = new Map()) => {
             if (generation !== this.#generation) {
@@ -167,7 +171,15 @@ export class StoreCollector implements RunningCollector {
 }
 
 /** The prefixes of checkpoints that are not read positions. The server and commands also write them to a new store. */
-const NOTES = [SIGN_IN_CHECKPOINT, ALERT_PREFIX, METRIC_PREFIX, DERIVATION_CHECKPOINT, REPLICA_PREFIX, LOG_SPEC_PREFIX];
+const NOTES = [
+  SIGN_IN_CHECKPOINT,
+  ALERT_PREFIX,
+  METRIC_PREFIX,
+  DERIVATION_CHECKPOINT,
+  REPLICA_PREFIX,
+  LOG_SPEC_PREFIX,
+  VERIFICATION_PREFIX,
+];
 
 async function positionsIn(store: Pick<TraceStore, 'checkpoints'>): Promise<[string, string][]> {
   return [...(await store.checkpoints())].filter(([name]) => !NOTES.some((prefix) => name.startsWith(prefix)));

@@ -5,8 +5,8 @@ import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import type { KeyModification } from '#node/ledger/history/keyHistory.ts';
 import { deletes } from '#fabric/protos/deletions.ts';
-import type { Height } from '#node/ledger/state/height.ts';
-import { encodeMetadata } from '#node/ledger/state/stateMetadata.ts';
+import type { Height } from '#fabric/state/height.ts';
+import { encodeMetadata } from '#fabric/state/stateMetadata.ts';
 
 /** A height as one number. */
 export const positionOf = ({ block, tx }: Height): number => block * MAX_BLOCK_TRANSACTIONS + tx;

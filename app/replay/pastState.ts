@@ -1,13 +1,13 @@
 import { sameBytes } from '#base/bytes.ts';
 import type { KeyModification } from '#node/ledger/history/keyHistory.ts';
-import { rangeQueryConflict } from '#node/ledger/mvcc/rangeQueryCheck.ts';
+import { rangeQueryConflict } from '#fabric/validation/mvcc/rangeQueryCheck.ts';
 import type { SimulatedState } from '#node/ledger/simulator/queryExecutor.ts';
 import { encodeDocument } from '#node/ledger/state/couch/documents.ts';
-import type { Height } from '#node/ledger/state/height.ts';
+import type { Height } from '#fabric/state/height.ts';
 import { PeerQueries } from '#node/ledger/state/mango/peerQueries.ts';
 import type { RichQueries } from '#node/ledger/state/richQueries.ts';
-import type { StateKey, VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
-import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
+import type { StateKey, VersionedEntry } from '#fabric/state/stateReader.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { type Change, heightOf, positionOf } from './keyVersions.ts';
 import type { PastTransaction } from './pastTransaction.ts';
 import { NotInBlocks } from './skipReasons.ts';

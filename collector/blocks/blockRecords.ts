@@ -23,7 +23,6 @@ import { transactionContents } from '../contents/transactionContents.ts';
 import { identityOf, viewOf } from './blockIdentity.ts';
 import { type CertificatePlace, certificateFields } from './certificateFields.ts';
 import { configUpdateOf } from './configUpdate.ts';
-import { ChannelBundles, type Configuration, configurationOf } from './blockSignatures.ts';
 import {
   chaincodeApprovalOf,
   chaincodeDefinitionOf,
@@ -58,7 +57,6 @@ export class BlockMemory {
   readonly #holders = new WeakSet<PartialIdentity>();
   /** BFT: the metadata of each channel's last block. */
   readonly lastViews = new BoundedMap<string, ViewMetadata & { readonly block: number }>(MAX_REMEMBERED_FACTS);
-  readonly bundles = new ChannelBundles();
 
   /** Returns whether a certificate's holder is new, and remembers it. Cheaper than `isNew`, because it runs for every transaction. */
   isNewHolder(identity: PartialIdentity): boolean {
@@ -124,7 +122,6 @@ class Writer {
   readonly #facts: StoredRecord[] = [];
   /** Errors outside the transactions. */
   readonly #errors: string[] = [];
-  #ownConfiguration: Configuration | null = null;
 
   constructor(block: BlockView, channel: string, dialect: Dialect, memory: BlockMemory) {
     this.#block = block;
@@ -193,10 +190,6 @@ class Writer {
     // ID could be resolved.
     const signatures = this.#part(() => block.signatures.map(({ creator, consenterId }) => creator ?? consenterId));
     const origin = hash('sha256', JSON.stringify([fields, signatures?.map(rawSigner)]), 'hex');
-    const checked =
-      this.#dialect === 'sm3'
-        ? { state: 'not_checked' as const, reason: SM3_NOT_CHECKED }
-        : this.#memory.bundles.check(this.#channel, block, this.#ownConfiguration);
     const bytes = block.data.reduce((sum, { length }) => sum + length, 0);
     return this.#stored(
       'block.header',
@@ -204,7 +197,7 @@ class Writer {
         ...fields,
         ...(consensus && { consensus }),
         signers,
-        signatures: checked,
+        ...(this.#dialect === 'sm3' && { signatures: { state: 'not_checked', reason: SM3_NOT_CHECKED } }),
         data_bytes: bytes,
         ...(lastConfig > 0 && lastConfig <= block.number && { last_config: lastConfig }),
         ...(error === undefined ? {} : { error }),
@@ -281,12 +274,8 @@ class Writer {
       const fields = channelConfigOf(config, ids);
       const consenters = consenterIdentities(config);
       this.#memory.keepConfig(this.#channel, this.#block.number, config);
-      this.#ownConfiguration = configurationOf(this.#block);
       // A configuration that FTL cannot load is stored too, so that preflight can say why.
-      const whole =
-        typeof this.#ownConfiguration === 'string'
-          ? tryOr(() => decodeConfigEnvelope(this.#block.envelopes[index]!.payload.data).config, null)
-          : this.#ownConfiguration.config;
+      const whole = tryOr(() => decodeConfigEnvelope(this.#block.envelopes[index]!.payload.data).config, null);
       const bytes = whole && encodeConfig(whole);
       this.#fact('channel.config', { config: fields, ...encodedField(bytes) }, ENCODED + JSON.stringify(fields));
       for (const consenter of consenters) {

@@ -51,12 +51,16 @@ export class BlockSource {
    * @throws BlockError for an invalid block
    */
   decode(bytes: Uint8Array): StoredRecord[] {
-    return atOnce(this.#steps(bytes));
+    return atOnce(this.#steps(uncheckedBlockOf(bytes, this.#options), undefined, blockFormOf(bytes) === 'json'));
   }
 
-  /** Like `decode` or `recordsOf`, but lets other work run while it reads large contents. @throws BlockError */
-  read(block: BlockView | Uint8Array, asked?: string): Promise<StoredRecord[]> {
-    return inTurns(this.#steps(block, asked));
+  /**
+   * Like `recordsOf`, but lets other work run while it reads large contents.
+   * @param isRestored the block comes from JSON
+   * @throws BlockError
+   */
+  read(block: BlockView, asked?: string, isRestored = false): Promise<StoredRecord[]> {
+    return inTurns(this.#steps(block, asked, isRestored));
   }
 
   /**
@@ -68,10 +72,7 @@ export class BlockSource {
     return atOnce(this.#steps(block, asked));
   }
 
-  *#steps(given: BlockView | Uint8Array, asked?: string, what = this.#what): Steps<StoredRecord[]> {
-    const isEncoded = given instanceof Uint8Array;
-    const block = isEncoded ? uncheckedBlockOf(given, this.#options) : given;
-    const isRestored = isEncoded && blockFormOf(given) === 'json';
+  *#steps(block: BlockView, asked?: string, isRestored = false, what = this.#what): Steps<StoredRecord[]> {
     const channel = block.channel ?? asked ?? this.#options.channel ?? '';
     const dialect = this.#dialects.check(block, channel.slice(0, MAX_CHANNEL), isRestored);
     if (channel === '' || channel.length > MAX_CHANNEL) {
@@ -86,7 +87,7 @@ export class BlockSource {
   resumeAfter(blocks: readonly BlockView[], asked: string): StoredRecord[] {
     return blocks.flatMap((block) => {
       this.#memories.link(blocks[0]!, block);
-      return catching(BlockError, () => atOnce(this.#steps(block, asked, {})), []);
+      return catching(BlockError, () => atOnce(this.#steps(block, asked, false, {})), []);
     });
   }
 }

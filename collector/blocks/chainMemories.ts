@@ -7,7 +7,7 @@ const MAX_CHANNELS = 10_000;
 const MAX_BLOCKS = 10_000;
 const MAX_FURTHER_CHAINS = 64;
 
-/** If a channel has several genesis blocks, each chain gets its own memory, so that its blocks are checked with its own configuration. */
+/** If a channel has several genesis blocks, each chain gets its own memory, so that its blocks are read with its own configuration. */
 export class ChainMemories {
   readonly #first = new BlockMemory();
   readonly #firstGenesis = new BoundedMap<string, string>(MAX_CHANNELS);

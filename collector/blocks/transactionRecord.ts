@@ -1,4 +1,4 @@
-import { recovering } from '#base/tryOr.ts';
+import { catching, recovering } from '#base/tryOr.ts';
 import type { Dialect } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
@@ -28,13 +28,19 @@ export interface DecodedTransaction {
   readonly action: TransactionActionView | null;
 }
 
+/** A transaction without a usable ID is named by its place. */
+export function txIdOf({ number, envelopes }: BlockView, index: number): string {
+  const txId = catching(ProtoError, () => envelopes[index]!.channelHeader.txId, '');
+  return txId === '' || txId.length > MAX_TX_ID ? `block:${number}:${index}` : txId;
+}
+
 /**
  * Decodes as much of a transaction as possible, because clients can submit anything and the orderers do not check it. `error` describes the
  * first part that cannot be decoded.
  */
 export function decodeTransaction(block: BlockView, index: number, dialect: Dialect = 'fabric'): DecodedTransaction {
   const envelope = block.envelopes[index] as EnvelopeView;
-  const fields: Partial<FtlFields> & { tx_id: string } = { tx_id: `block:${block.number}:${index}`, tx_index: index };
+  const fields: Partial<FtlFields> & { tx_id: string } = { tx_id: txIdOf(block, index), tx_index: index };
   const errors: string[] = [];
   const part = <T>(read: () => T): T | null => decodePart(read, errors);
 
@@ -45,8 +51,6 @@ export function decodeTransaction(block: BlockView, index: number, dialect: Dial
     fields.tx_type = header.typeName;
     if (header.txId.length > MAX_TX_ID) {
       errors.push(`transaction ID of ${header.txId.length} characters`);
-    } else if (header.txId !== '') {
-      fields.tx_id = header.txId;
     }
     if (header.timestamp !== null) {
       const exact = timestampIso(header.timestamp);

@@ -258,6 +258,8 @@ function isFtlField(key: string, value: unknown): boolean {
       return Array.isArray(value) && value.every((one) => typeof one === 'string');
     case 'trait':
       return FtlFields.shape.trait.unwrap().strict().safeParse(value).success;
+    case 'faults':
+      return FtlFields.shape.faults.safeParse(value).success;
     case 'endorsers':
     case 'signers':
       return Array.isArray(value) && value.every(isIdentity);

@@ -241,6 +241,7 @@ class ChannelFollower {
   readonly #options: Pick<DeliverSourceOptions, 'retryMs' | 'maxRetryMs' | 'pause'>;
   readonly #modules: BlockSourceModules;
   readonly #key: string;
+  readonly #copy: string;
   #keyPair: ClientKeyPair;
   #last: Checkpoint | null = null;
   /** The header of the last block. Each connection starts with that block. */
@@ -266,6 +267,7 @@ class ChannelFollower {
     this.#options = options;
     this.#modules = modules;
     this.#key = deliverKey(target, channel);
+    this.#copy = target.node?.name ?? target.address;
     this.#keyPair = new ClientKeyPair(target, modules.logger);
     this.#last = parseCheckpoint(modules.checkpoints.get(this.#key));
   }
@@ -351,6 +353,10 @@ class ChannelFollower {
     await this.#openLedger(connection, this.#newest, isRecreated, AbortSignal.any([signal, closed.signal]));
     // Start with the last block, to verify that it is still the same ledger.
     for await (const block of connection.blocks(this.#channel, this.#last?.block ?? this.#target.from, signal)) {
+      // A block that does not follow is refused, but it is evidence: this node has just delivered the block before it.
+      if (block.number !== this.#last?.block) {
+        this.#verify(block);
+      }
       this.#check(block);
       this.#lastHeader = {
         number: block.number,
@@ -380,6 +386,7 @@ class ChannelFollower {
     const { history, pipeline } = this.#modules;
     const ledger = deliveredLedger(connection, {
       name: this.#key,
+      copy: this.#copy,
       channel: this.#channel,
       first: this.#target.from,
       newest,
@@ -409,6 +416,7 @@ class ChannelFollower {
     // Ignore errors, because a peer that joined from a snapshot has no block 0, and other faults recur in the next request.
     const [genesis] = await Array.fromAsync(connection.range(first, PATIENCE_MS)).catch(() => []);
     if (genesis?.number === 0 && timeOf(genesis) > endedAt) {
+      this.#verify(genesis);
       await this.#take(genesis);
     }
   }
@@ -432,6 +440,18 @@ class ChannelFollower {
       'other_ledger',
       `block ${block.number} of channel ${this.#channel} at ${this.#target.address} does not follow block ${last.block}, which was read earlier. If the address now belongs to another network, use a separate store`,
     );
+  }
+
+  #verify(block: BlockView): void {
+    const { address } = this.#target;
+    const source = address === this.#copy || this.#target !== this.targets[0] ? address : `${this.#copy} (${address})`;
+    this.#modules.verification?.offer({
+      copy: this.#copy,
+      source,
+      channel: this.#channel,
+      block,
+      taking: 'collected',
+    });
   }
 
   #positionAt(block: BlockView): Checkpoint {

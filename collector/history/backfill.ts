@@ -1,11 +1,13 @@
 import { setImmediate } from 'node:timers/promises';
 import { hex } from '#base/bytes.ts';
+import type { NumberRange } from '#base/numberRanges.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { configurationNumber } from '#fabric/protos/configurationNumber.ts';
 import { pendingIn } from '#trace/checkpoints/history.ts';
 import type { BlockSource } from '../blocks/blockSource.ts';
 import type { CollectorMetrics } from '../metrics.ts';
 import { failureOf } from '../sources/blocksOfFile.ts';
+import type { Verification } from '../verification/verification.ts';
 import { definitionBlocks, inSegment, isFact, isRule } from './earlierFacts.ts';
 import { cutoffOf, type HistoryOptions } from './historyOptions.ts';
 import { type Ledger, LedgerReader, seamTime, timeOf } from './ledger.ts';
@@ -15,6 +17,7 @@ import { markDamaged, type Range, splitOff } from './pastState.ts';
 export interface BackfillModules extends PastModules {
   readonly newDecoder: () => BlockSource;
   readonly metrics: CollectorMetrics;
+  readonly verification?: Verification | undefined;
   /** The retention mark at the start. */
   readonly deletedBefore: number;
   /** Resolves when the next slice may be stored. */
@@ -67,6 +70,13 @@ export class Backfill {
     return wanted.length > 0 || (unread.length > 0 && !this.#hasAppliedCutoff);
   }
 
+  /** The blocks that the user has left out, or that the ledger lacks. Those that retention would delete are still verified. */
+  get leftOut(): NumberRange[] {
+    const isLeftOut = ({ leftOut }: Range) =>
+      !this.#hasAppliedCutoff || leftOut === 'since' || leftOut === 'unavailable';
+    return this.past.state.unread.filter(isLeftOut).map(({ from, to }) => [from, to]);
+  }
+
   /** Does the short preparatory work, which reads only a few blocks and which queries wait for. */
   async prepare(): Promise<void> {
     for (const number of this.past.state.wanted.slice()) {
@@ -77,6 +87,7 @@ export class Backfill {
     }
     this.#hasAppliedCutoff = true;
     this.#save();
+    this.#modules.verification?.wake();
   }
 
   /** Reads one batch of the newest pending range. */
@@ -180,6 +191,8 @@ export class Backfill {
   async #take(segment: Segment, block: BlockView): Promise<boolean> {
     this.past.checkLink(segment.previous, block);
     segment.previous = block;
+    const { name, copy = name, channel } = this.ledger;
+    await this.#modules.verification?.take({ copy, channel, block, taking: 'context' });
     try {
       const records = await segment.decoder.read(block, this.ledger.channel);
       this.#signal.throwIfAborted();

@@ -24,6 +24,7 @@ export const ledgersAmong = (paths: readonly string[]): Map<string, string[]> =>
 /** Finds blocks in ledger files without the node's index, which is locked while it runs. */
 export class FileLedger implements Ledger {
   readonly name: string;
+  copy?: string;
   readonly counter = 'blockFiles';
   channel = '';
   first = 0;

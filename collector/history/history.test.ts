@@ -50,8 +50,6 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(progress).toEqual({ pendingBlocks: completeFrom.block, percent: 0, secondsLeft: null });
     expect(rig.blocksWith()).toEqual(range(completeFrom.block, 127));
     expect(rig.blocksWith('channel.config')).toEqual(expect.arrayContaining([0, 112]));
-    const states = [...rig.store.records.values()].flatMap(({ record }) => record.ftl.signatures?.state ?? []);
-    expect(new Set(states)).toEqual(new Set(['verified']));
 
     rig.backlog = 0;
     await rig.collector.untilCaughtUp();

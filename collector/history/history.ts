@@ -91,6 +91,7 @@ export class History {
     const backfill = new Backfill(ledger, past, signal, this.#options, modules);
     this.#jobs.set(key, { backfill, replaced, signal, failures: 0, retryAt: 0 });
     this.#wake.abort();
+    this.#modules.verification?.follow(ledger, past.state.last, () => backfill.leftOut, signal);
     return { past, passed };
   }
 

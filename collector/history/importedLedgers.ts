@@ -13,12 +13,14 @@ export interface ImportedLedgerFile {
 export async function openImportedLedgers(
   paths: readonly string[],
   history: History,
+  nameOf: (folder: string) => string,
 ): Promise<Map<string, ImportedLedgerFile>> {
   const files = new Map<string, ImportedLedgerFile>();
   for (const [folder, own] of ledgersAmong(history.isPartial ? paths : [])) {
     // Each import has its own checkpoint, so that it does not overwrite what an earlier import has read.
     const ledger = await FileLedger.open(`${folder}, imported at ${new Date().toISOString()}`, own);
     if (ledger !== null) {
+      ledger.copy = nameOf(folder);
       const { past, passed } = await history.open(ledger, { last: undefined });
       const { file, offset } = passed ? await ledger.placeOf(passed.number) : { file: 0, offset: -1 };
       const notes = passed

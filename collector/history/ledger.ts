@@ -7,6 +7,8 @@ import { decodeTransaction } from '../blocks/transactionRecord.ts';
 export interface Ledger {
   /** Distinguishes this ledger from other copies of the channel, also after a restart. */
   readonly name: string;
+  /** What users call it, if not `name`: the node, or the folder. */
+  readonly copy?: string;
   readonly channel: string;
   /** The metric that counts its blocks. */
   readonly counter: 'blockFiles' | 'deliveredBlocks';

@@ -18,7 +18,7 @@ import { storeFailure } from './storeFailure.ts';
 
 /** The store functions that the pipeline uses. */
 export type RecordStore = Pick<TraceStore, 'append' | 'refresh' | 'checkpoints'> &
-  Partial<Pick<TraceStore, 'backlog' | 'contents' | 'network'>>;
+  Partial<Pick<TraceStore, 'backlog' | 'contents' | 'network' | 'blockRecords' | 'blockGaps' | 'channels'>>;
 
 export const WRITER_DEFAULTS = {
   /** Delay before the first retry in milliseconds (100). It doubles up to `maxBackoffMs` (10,000). */

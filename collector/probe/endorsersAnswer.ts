@@ -1,7 +1,7 @@
 import { canDisseminate } from '#diagnosis/configuration/dissemination.ts';
 import { type Endorser, evaluatePolicy } from '#trace/policies/evaluate.ts';
 import type { DefinedPolicy } from '#trace/policies/requirement.ts';
-import { choosePolicies } from '#trace/record/policyChoice.ts';
+import { choosePolicies } from '#base/policyChoice.ts';
 import type { ProbeAnswer, ProbedCollection } from '#trace/record/probe.ts';
 import type { ChaincodeDefinition, ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import type { ChannelPeer } from '../deliver/peerQueries.ts';

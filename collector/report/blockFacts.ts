@@ -1,7 +1,7 @@
 import { SM3_NOT_CHECKED } from '#fabric/protos/blockDialect.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { ImportedRun } from '../history/importMarks.ts';
-import { NumberRanges } from './numberRanges.ts';
+import { NumberRanges } from '#base/numberRanges.ts';
 
 interface ChannelFacts {
   readonly numbers: NumberRanges;

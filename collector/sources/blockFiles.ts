@@ -11,6 +11,7 @@ import { FileLedger, ledgersAmong } from '../history/fileLedger.ts';
 import type { OpenedLedger } from '../history/history.ts';
 import type { FileLag } from '../metrics.ts';
 import type { Source } from '../source.ts';
+import { FileFeed } from '../verification/fileFeed.ts';
 import { archivedBlocks, droppedFiles } from './archivedBlocks.ts';
 import { byBlockNumber } from './blockOrder.ts';
 import { blocksOfFile, type BlockResult } from './blocksOfFile.ts';
@@ -46,6 +47,7 @@ export class BlockFiles implements Source {
   readonly #dropped = new Set<string>();
   /** By folder. */
   readonly #pasts = new Map<string, OpenedLedger['past']>();
+  readonly #feed: FileFeed;
   #seen = new Map<string, string>();
   readonly #stop = new AbortController();
   #running: Promise<void> = Promise.resolve();
@@ -57,6 +59,7 @@ export class BlockFiles implements Source {
   constructor(options: BlockFilesOptions, modules: BlockSourceModules) {
     this.#options = options;
     this.#modules = modules;
+    this.#feed = new FileFeed(modules.verification);
     for (const [key, state] of modules.checkpoints) {
       const path = key.slice(BLOCK_KEY_PREFIX.length);
       const checkpoint = checkpointOf(state);
@@ -215,6 +218,9 @@ export class BlockFiles implements Source {
         continue;
       }
       last = place === undefined ? last : { offset: place.offset, hash: hashOf(place.block) };
+      if (!isBeingWritten(result)) {
+        await this.#feed.add(path, result, past !== undefined);
+      }
       const records = this.#recordsOf(path, result);
       this.#save(path, place && past ? past.notice(place.block, records) : records, { state: '', last });
       await pipeline.room();
@@ -238,8 +244,7 @@ export class BlockFiles implements Source {
       metrics.blockFiles.inc();
       return result.records;
     }
-    // The node is writing the block. It is read when the file has grown.
-    if (result.failure.code !== 'torn_block') {
+    if (!isBeingWritten(result)) {
       deadLetters.add({ origin: { file: path, offset: result.place?.offset }, ...result.failure, line: '' });
     }
     return [];
@@ -260,6 +265,9 @@ export class BlockFiles implements Source {
     }
   }
 }
+
+/** The node is writing the block. It is read when the file has grown. */
+const isBeingWritten = (result: BlockResult): boolean => 'failure' in result && result.failure.code === 'torn_block';
 
 /** The progress in a file. It is saved as `SIZE TIME`, for a ledger file followed by `@OFFSET HASH`. */
 interface Checkpoint {

@@ -1,5 +1,7 @@
 import { textOfError } from '#base/errorText.ts';
+import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { blockFormOf, uncheckedBlockOf } from '../blocks/blockContent.ts';
 import { readBlockFile } from '../blocks/blockFile.ts';
 import type { BlockSource } from '../blocks/blockSource.ts';
 import { type LedgerBlock, ledgerBlocks } from '../blocks/ledgerFile.ts';
@@ -11,10 +13,13 @@ export interface BlockFailure {
 }
 
 /** The records of a block, or why a block or the rest of the file cannot be read. `place` is set for the blocks of a ledger file. */
-export type BlockResult = { readonly place?: LedgerBlock } & (
-  | { readonly records: readonly StoredRecord[] }
-  | { readonly failure: BlockFailure }
-);
+export type BlockResult = {
+  readonly place?: LedgerBlock;
+  /** Also set for a block that is refused. */
+  readonly block?: BlockView;
+  /** It comes from JSON. */
+  readonly isRestored?: boolean;
+} & ({ readonly records: readonly StoredRecord[] } | { readonly failure: BlockFailure });
 
 /**
  * Decodes the blocks of a file. An invalid block in a ledger file does not affect the following blocks.
@@ -28,12 +33,13 @@ export async function* blocksOfFile(
 ): AsyncGenerator<BlockResult, void> {
   try {
     if (kind === 'block') {
-      yield { records: await source.read(await readBlockFile(path)) };
+      const bytes = await readBlockFile(path);
+      yield await resultOf({ block: uncheckedBlockOf(bytes), isRestored: blockFormOf(bytes) === 'json' }, source);
       return;
     }
     let wasFabricX = false;
     for await (const place of ledgerBlocks(path, from)) {
-      const result = await resultOf(place, source);
+      const result = await resultOf({ place, block: place.block }, source);
       const isFabricX = 'failure' in result && result.failure.code === 'fabric_x';
       // Report Fabric-X only once, but keep reading, because a forged block must not hide the blocks after it.
       yield isFabricX && wasFabricX ? { place, records: [] } : result;
@@ -44,11 +50,14 @@ export async function* blocksOfFile(
   }
 }
 
-export async function resultOf(place: LedgerBlock, source: BlockSource): Promise<BlockResult> {
+export async function resultOf(
+  found: Pick<BlockResult, 'place' | 'isRestored'> & { readonly block: BlockView },
+  source: BlockSource,
+): Promise<BlockResult> {
   try {
-    return { place, records: await source.read(place.block) };
+    return { ...found, records: await source.read(found.block, undefined, found.isRestored) };
   } catch (error) {
-    return { place, failure: failureOf(error) };
+    return { ...found, failure: failureOf(error) };
   }
 }
 

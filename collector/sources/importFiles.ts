@@ -10,6 +10,8 @@ import { BlockFacts } from '../report/blockFacts.ts';
 import type { FileReport } from '../report/fileReport.ts';
 import { GenesisFiles } from '../report/genesisFiles.ts';
 import { LogFacts } from '../report/logFacts.ts';
+import { FileFeed } from '../verification/fileFeed.ts';
+import type { Verification } from '../verification/verification.ts';
 import { Archives } from './archives.ts';
 import { byBlockNumber } from './blockOrder.ts';
 import { blocksOfFile } from './blocksOfFile.ts';
@@ -54,6 +56,7 @@ export interface ImportFilesModules {
   readonly pipeline: RecordPipeline;
   readonly blocks: BlockSource;
   readonly history: History;
+  readonly verification: Verification | undefined;
   readonly deadLetters: DeadLetters;
 }
 
@@ -91,6 +94,7 @@ class ImportRun {
   readonly #reports: FileReport[] = [];
   readonly #blockFacts = new BlockFacts();
   readonly #genesisFiles = new GenesisFiles();
+  readonly #feed: FileFeed;
   #files = 0;
   #filesTotal = 0;
   #bytes = 0;
@@ -101,6 +105,7 @@ class ImportRun {
   constructor(options: ImportFilesOptions, modules: ImportFilesModules) {
     this.#options = options;
     this.#modules = modules;
+    this.#feed = new FileFeed(modules.verification);
   }
 
   async run(archives: Archives): Promise<ImportedFiles> {
@@ -121,6 +126,7 @@ class ImportRun {
     const ledgers = await openImportedLedgers(
       blocks.map(({ path }) => path),
       history,
+      (folder) => archives.nameOf(folder),
     );
     for (const block of blocks) {
       await this.#block(block, ledgers.get(block.path));
@@ -157,6 +163,7 @@ class ImportRun {
       if (result.place?.offset === after) {
         continue;
       }
+      await this.#feed.add(file.name, result);
       if ('failure' in result) {
         this.#fail(file.name, result.failure.code, result.failure.reason, result.place?.offset);
       } else {

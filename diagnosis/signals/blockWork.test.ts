@@ -40,3 +40,9 @@ test('trusts only the headers that FTL read itself, and dates the block by the l
   );
   expect(work).toMatchObject({ requestedAt: 5, headers: [{ hash: 'h', isForged: false }, { isForged: true }] });
 });
+
+test('takes a header for forged if verification has found its signatures invalid', () => {
+  const headers = ['h', 'other'].map((hash) => ({ point: 'block.header', source: 'block', block: { hash } }));
+  const fault = { point: 'block.fault', source: 'block', block: { hash: 'h' }, faults: [{ kind: 'signatures' }] };
+  expect(workOf(...headers, fault).headers.map(({ isForged }) => isForged)).toEqual([true, false]);
+});

@@ -45,6 +45,11 @@ export function blockWorkOf(number: number, records: readonly StoredRecord[]): B
       ? []
       : { by, at, record: id, commitHash, durationUs, durationsUs, isZoneUnknown: zone !== undefined };
   });
+  const unsigned = new Set(
+    records.flatMap(({ record: { ftl } }) =>
+      ftl.faults?.some(({ kind }) => kind === 'signatures') === true ? [ftl.block?.hash] : [],
+    ),
+  );
   const headers = records.filter(({ record }) => record.ftl.point === 'block.header');
   const [header] = headers.toSorted((a, b) => compareText(a.id, b.id));
   const { txs, data_bytes: bytes } = header?.record.ftl ?? {};
@@ -57,8 +62,10 @@ export function blockWorkOf(number: number, records: readonly StoredRecord[]): B
     record: header?.id,
     headers: headers.flatMap(({ record }) => {
       const { block, signatures } = record.ftl;
+      // Releases up to 0.5.0 stored the result in the header.
+      const isForged = signatures?.state === 'invalid' || unsigned.has(block?.hash);
       return isFromBlock(record) && block?.hash
-        ? { hash: block.hash, previousHash: block.previous_hash ?? '', isForged: signatures?.state === 'invalid' }
+        ? { hash: block.hash, previousHash: block.previous_hash ?? '', isForged }
         : [];
     }),
   };

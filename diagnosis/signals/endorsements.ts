@@ -3,7 +3,7 @@ import type { KeyPolicy } from '#trace/keys/keyPolicy.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { allOf, isSatisfied } from '#trace/policies/evaluate.ts';
 import { implicitRequirement, keyRequirement, type Requirement, requirementOf } from '#trace/policies/requirement.ts';
-import { choosePolicies } from '#trace/record/policyChoice.ts';
+import { choosePolicies } from '#base/policyChoice.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 

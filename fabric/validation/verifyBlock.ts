@@ -1,10 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import { hex } from '#base/bytes.ts';
-import { catching } from '#base/tryOr.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { verifySignatureSync } from '#fabric/crypto/verifySync.ts';
-import { MspError } from '#fabric/msp/mspError.ts';
-import type { X509Identity } from '#fabric/msp/x509Identity.ts';
 import type { PolicyResult, SignedData } from '#fabric/policy/policy.ts';
 import { blockHeaderBytes } from '#fabric/protos/blockHeader.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -101,40 +97,6 @@ export async function verifyBlockSignatures(block: BlockView, bundle: ChannelBun
     throw new CommitError('block_signature', block.number, [result.reason, ...dropped].join('; '));
   }
   return result;
-}
-
-/**
- * Like `verifyBlockSignatures`, but on the calling thread, for programs that read single blocks.
- * @returns null, or why the signatures do not satisfy the policy
- */
-export function blockSignatureProblem(block: BlockView, bundle: ChannelBundle): string | null {
-  const policy = bundle.policies.policy(BLOCK_VALIDATION);
-  if (policy === null) {
-    return `the channel has no policy ${BLOCK_VALIDATION}`;
-  }
-  const valid = new Map<string, X509Identity>();
-  try {
-    for (const { identity: bytes, data, signature } of signedHeaders(block, bundle)) {
-      const identity = identityIn(bytes, bundle);
-      if (
-        identity !== null &&
-        verifySignatureSync(identity.publicKey, data, signature, identity.msp.signatureDigest ?? undefined)
-      ) {
-        valid.set(`${identity.mspId}\0${identity.id}`, identity);
-      }
-    }
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return `cannot decode the signatures: ${error.message}`;
-    }
-    throw error;
-  }
-  const result = policy.evaluateIdentities([...valid.values()]);
-  return result.satisfied ? null : result.reason;
-}
-
-function identityIn(bytes: Uint8Array, { mspManager }: ChannelBundle): X509Identity | null {
-  return catching(MspError, () => mspManager.certifiedIdentity(bytes), null);
 }
 
 function signedHeaders(block: BlockView, bundle: ChannelBundle): readonly SignedData[] {

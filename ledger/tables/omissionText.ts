@@ -6,8 +6,8 @@ import type { Omission, OmissionKind } from './omission.ts';
 const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> = {
   indexing: ['FTL is still reading the ledger. Try again in a moment.', 'FTL 仍在读取账本，请稍后重试。'],
   blocks: [
-    'Some blocks# were not collected. Import them, or let FTL read them from a peer.',
-    '部分区块#未被收集。请导入这些区块，或让 FTL 从节点读取。',
+    'FTL has no intact copy of some blocks#. Collect them from a peer that has one.',
+    'FTL 没有部分区块#的完好副本。请从拥有完好副本的节点收集。',
   ],
   retention: ['Retention has deleted older blocks#.', '较早的区块#已因超过保留期而删除。'],
   contents: [

@@ -1,35 +1,22 @@
 import { textOfError } from '#base/errorText.ts';
-import { memoised } from '#base/memoised.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { type Judged, underEitherRules } from '#fabric/channel/eitherRules.ts';
+import type { Judged } from '#fabric/channel/eitherRules.ts';
 import { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
-import type { CommitLedger } from './commitLedger.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
+import { BlockValidator, IN_FLIGHT, type ValidatedLedger } from '#fabric/validation/blockValidator.ts';
+import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';
+import { CommitError } from '#fabric/validation/commitError.ts';
+import { applyConfiguration } from '#fabric/validation/configTransactions.ts';
+import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
+import { type BlockResults, olderAcceptance, type OlderVerdict } from '#fabric/validation/olderVerdicts.ts';
+import type { ValidationPlugins } from '#fabric/validation/policies/validationPlugins.ts';
+import { Code } from '#fabric/validation/validationResult.ts';
+import { type ChainTip, verifyChain } from '#fabric/validation/verifyBlock.ts';
 import { type CommittedBlock, type Durations, type ReceivedBlock, timed, type ValidatedBlock } from './blockStages.ts';
 import type { VerifiedBlock } from './blockStages.ts';
-import { checkBlock } from './checkBlock.ts';
-import {
-  type CheckedTransaction,
-  type TransactionChecker,
-  transactionChecker,
-  uncheckedTransactions,
-} from '#fabric/validation/checkSignatures.ts';
 import { commitBlock } from './commitBlock.ts';
-import { CommitError } from '#fabric/validation/commitError.ts';
+import type { CommitLedger } from './commitLedger.ts';
 import { withCommittersCodes } from './committersResult.ts';
-import { applyConfiguration } from './configTransactions.ts';
-import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
-import { asRecorded, type BlockResults, olderAcceptance, type OlderVerdict } from './olderVerdicts.ts';
-import { PolicyEvaluator } from './policyEvaluator.ts';
-import type { ValidationPlugins } from './validationPlugins.ts';
-import { Code } from '#fabric/validation/validationResult.ts';
-import { type ChainTip, verifyBlockSignatures, verifyChain } from '#fabric/validation/verifyBlock.ts';
-
-/**
- * How many transactions have their signatures verified on the thread pool at a time. The value keeps the pool busy while this thread
- * decodes, without making the previous block's writes wait long for the pool.
- */
-const IN_FLIGHT = 96;
 
 export interface BlockPipelineOptions {
   /**
@@ -45,10 +32,7 @@ export interface BlockPipelineOptions {
   readonly inFlight?: number;
   /** Keep decoded messages from step to step (FastFabric, P-III). Default true; false measures the benefit. */
   readonly decodeOnce?: boolean;
-  /**
-   * The blocks come from an existing ledger, and not from the channel. What only the rules of older releases explain is then taken as it was
-   * recorded, and reported in `olderVerdicts`. Default false.
-   */
+  /** See `ValidatorOptions`. Default false. */
   readonly isRecorded?: boolean;
 }
 
@@ -68,11 +52,11 @@ interface StartedBlock {
   readonly isConfig: boolean;
   readonly bundle: ChannelBundle;
   readonly durations: Durations;
-  readonly checks: Promise<[transactions: readonly CheckedTransaction[], ofSignatures: OlderVerdict[]]>;
+  readonly checks: Promise<[transactions: readonly CheckedTransaction[], ofSignatures: readonly OlderVerdict[]]>;
 }
 
 /**
- * The steps that process a block.
+ * The steps that process a block. The checks are in `fabric/validation/`.
  *
  * ```
  * ReceivedBlock    follows the previous block, complete, right channel              verifyBlock.ts, envelopeForm.ts
@@ -97,13 +81,10 @@ export class BlockPipeline {
   readonly #ledger: CommitLedger;
   readonly #onCommit: CommitHook;
   readonly #lookAhead: number;
-  readonly #inFlight: number;
-  readonly #checkTransactions: TransactionChecker;
+  readonly #validator: BlockValidator;
   readonly #decodeOnce: boolean;
-  readonly #definitions: ChaincodeDefinitions;
-  readonly #plugins: ValidationPlugins;
+  readonly #committed: ValidatedLedger;
   readonly #isRecorded: boolean;
-  readonly #evaluatorOf = memoised((bundle: ChannelBundle) => new PolicyEvaluator(bundle));
   #bundle: ChannelBundle | null;
   #running = false;
 
@@ -111,13 +92,14 @@ export class BlockPipeline {
     this.#ledger = modules.ledger;
     this.#onCommit = modules.onCommit ?? (() => {});
     this.#lookAhead = options.overlap === false ? 0 : (options.lookAhead ?? 4);
-    this.#inFlight = options.parallel === false ? 1 : Math.max(1, options.inFlight ?? IN_FLIGHT);
-    this.#checkTransactions = transactionChecker(this.#inFlight);
     this.#decodeOnce = options.decodeOnce ?? true;
-    this.#definitions = new ChaincodeDefinitions(modules.ledger.state);
-    this.#plugins = modules.validationPlugins ?? {};
     this.#bundle = bundle;
     this.#isRecorded = options.isRecorded ?? false;
+    const inFlight = options.parallel === false ? 1 : Math.max(1, options.inFlight ?? IN_FLIGHT);
+    this.#validator = new BlockValidator({ inFlight, isRecorded: this.#isRecorded });
+    const { state, blocks } = modules.ledger;
+    const plugins = modules.validationPlugins ?? {};
+    this.#committed = { state, blocks, plugins, definitions: new ChaincodeDefinitions(state) };
   }
 
   /** Reads the channel's configuration from the ledger; an empty ledger gets it from block 0. */
@@ -191,13 +173,11 @@ export class BlockPipeline {
     const checks = Promise.all([
       received.isValidated === true
         ? withCommittersCodes(view)
-        : timed(durations, 'signatures', () =>
-            view.number === 0
-              ? Promise.resolve(uncheckedTransactions(view.envelopes))
-              : this.#checkTransactions(view.envelopes, bundle),
-          ),
+        : timed(durations, 'signatures', () => this.#validator.checkTransactions(view, bundle)),
       // Skip the signatures of a genesis block. It has none, so its source must be trusted.
-      view.number === 0 ? [] : timed(durations, 'verify', () => this.#verifySignatures(view, bundle)),
+      view.number === 0
+        ? []
+        : timed(durations, 'verify', async () => (await this.#validator.checkOrderers(view, bundle)).verdicts),
     ]);
     checks.catch(() => {});
     return { received, isConfig: isConfigBlock(view), bundle, durations, checks };
@@ -208,9 +188,9 @@ export class BlockPipeline {
     const { received, isConfig, bundle, durations } = started;
     const [transactions, olderVerdicts] = await started.checks;
     const verified: VerifiedBlock = { ...received, isConfig, bundle, durations };
-    const validated = await this.#validate(verified, transactions, olderVerdicts);
+    const validated = await this.#validate(verified, transactions, [...olderVerdicts]);
     const { committed, prepared } = await commitBlock(validated, transactions, this.#ledger);
-    this.#definitions.changed(prepared.result.updates.public.keys());
+    this.#committed.definitions.changed(prepared.result.updates.public.keys());
     this.#bundle = validated.newBundle ?? this.#bundle;
     this.#onCommit(committed);
     return committed;
@@ -231,12 +211,9 @@ export class BlockPipeline {
       applied = await applyConfiguration(number, checked, bundle, true);
     } else if (number > 0) {
       applied = await timed(verified.durations, 'policies', async () => {
-        judged = await this.#judge(checked, bundle);
-        if (this.#isRecorded) {
-          const chosen = await asRecorded(view, judged, () => this.#judgeUnderOlderRules(view, bundle));
-          olderVerdicts.push(...chosen.verdicts);
-          judged = chosen;
-        }
+        const chosen = await this.#validator.judge(view, checked, bundle, this.#committed);
+        olderVerdicts.push(...chosen.verdicts);
+        judged = chosen;
         return applyConfiguration(number, judged.transactions, bundle, this.#isRecorded);
       });
     }
@@ -251,37 +228,6 @@ export class BlockPipeline {
     }
     const codes = Uint8Array.from(judged.results, ({ code }) => code);
     return { ...verified, view, codes, reasons, olderVerdicts, newBundle: applied && usable(applied.value) };
-  }
-
-  async #judge(transactions: readonly CheckedTransaction[], bundle: ChannelBundle): Promise<BlockResults> {
-    const { state, blocks } = this.#ledger;
-    const results = await checkBlock(transactions, {
-      bundle,
-      evaluator: this.#evaluatorOf(bundle),
-      definitions: this.#definitions,
-      state,
-      blocks,
-      plugins: this.#plugins,
-      inFlight: this.#inFlight,
-    });
-    return { transactions, results };
-  }
-
-  async #judgeUnderOlderRules(
-    view: BlockView,
-    { underOlderRules: older }: ChannelBundle,
-  ): Promise<BlockResults | null> {
-    return older && this.#judge(await this.#checkTransactions(view.envelopes, older), older);
-  }
-
-  /** @returns why only the older rules accept the orderers' signatures, if so */
-  async #verifySignatures(view: BlockView, bundle: ChannelBundle): Promise<OlderVerdict[]> {
-    if (!this.#isRecorded) {
-      await verifyBlockSignatures(view, bundle);
-      return [];
-    }
-    const { refusal } = await underEitherRules(bundle, (one) => verifyBlockSignatures(view, one));
-    return refusal === null ? [] : [olderAcceptance(view.number, "the set of its orderers' signatures is", refusal)];
   }
 
   #genesisBundle(view: BlockView): ChannelBundle {

@@ -2,7 +2,7 @@ import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { Party } from '#node/tracing/party.ts';
-import type { OlderVerdict } from './olderVerdicts.ts';
+import type { OlderVerdict } from '#fabric/validation/olderVerdicts.ts';
 import type { TxCode } from '#fabric/validation/validationResult.ts';
 
 /** The steps of processing a block whose durations are reported, in microseconds. */

@@ -1,9 +1,9 @@
 import { common } from '@hyperledger/fabric-protos';
-import type { MvccResult } from '#node/ledger/mvcc/mvcc.ts';
+import type { MvccResult } from '#fabric/validation/mvcc/mvcc.ts';
 import type { PreparedBlock } from '#node/ledger/peerLedger.ts';
 import { expectedPrivateData, missingPrivateData } from '#node/ledger/privateData/expectedPrivateData.ts';
 import type { CommitLedger } from './commitLedger.ts';
-import { commitHash } from '#node/ledger/state/updateBytes.ts';
+import { commitHash } from '#fabric/state/updateBytes.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { headerTypeName, validationCodeName } from '#fabric/protos/enumNames.ts';
 import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';

@@ -1,7 +1,7 @@
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
-import type { MvccOptions, MvccResult } from '#node/ledger/mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from '#fabric/validation/mvcc/mvcc.ts';
 import type { PreparedBlock, RunStep } from '#node/ledger/peerLedger.ts';
-import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
+import type { StateReader } from '#fabric/state/stateReader.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { ChainTip } from '#fabric/validation/verifyBlock.ts';
 

@@ -18,7 +18,7 @@ import { field, flipped, join, withValue } from '#test/kit/idemix/changes.ts';
 import { MATERIAL, mspConfig } from '#test/kit/idemix/material.ts';
 import { TestRevocationAuthority } from '#test/kit/idemix/revocationAuthority.ts';
 import { anonymousOrganization, CREATORS, endorsedWrite, ENDORSERS, POLICIES } from '#test/kit/idemix/transactions.ts';
-import { PolicyEvaluator } from './policyEvaluator.ts';
+import { PolicyEvaluator } from '#fabric/validation/policies/policyEvaluator.ts';
 
 /** `test/interop/idemix.test.ts` checks that Go's nodes give the results that are expected here. */
 

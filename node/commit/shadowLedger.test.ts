@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
-import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
 import type { PreparedBlock } from '#node/ledger/peerLedger.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';

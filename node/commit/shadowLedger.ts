@@ -1,15 +1,16 @@
 import { peer } from '@hyperledger/fabric-protos';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
-import type { MvccOptions, MvccResult } from '#node/ledger/mvcc/mvcc.ts';
-import { validateAndPrepare } from '#node/ledger/mvcc/validateAndPrepare.ts';
+import type { MvccOptions, MvccResult } from '#fabric/validation/mvcc/mvcc.ts';
+import { validateAndPrepare } from '#fabric/validation/mvcc/validateAndPrepare.ts';
 import { definedCollections } from '#node/ledger/blockCollections.ts';
 import { BlocksToLive } from '#node/ledger/blockExpiry.ts';
 import { savepointOf } from '#node/ledger/blockUpdates.ts';
 import { type ExpiringBlock, hashesWritten } from '#node/ledger/mvcc/expiredUpdates.ts';
 import type { PreparedBlock } from '#node/ledger/peerLedger.ts';
-import { CONFIG_KEY, CONFIG_NAMESPACE } from '#node/ledger/state/namespaces.ts';
+import { CONFIG_KEY, CONFIG_NAMESPACE } from '#fabric/state/namespaces.ts';
 import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
+import { writeRefusal } from '#fabric/state/couch/refusals.ts';
 import type { CommitLedger } from './commitLedger.ts';
 import type { ChainTip } from '#fabric/validation/verifyBlock.ts';
 
@@ -61,8 +62,7 @@ export class ShadowLedger implements CommitLedger {
   /** Applies CouchDB's limits to a transaction that is stored as INVALID_WRITESET, because only a peer with CouchDB gives that code. */
   async validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
     const stored = block.transactionsFilter;
-    const couchDb = stored.includes(INVALID_WRITESET) ? await import('#node/ledger/state/couch/documents.ts') : null;
-    const storeOf = (index: number) => (stored[index] === INVALID_WRITESET ? couchDb : null);
+    const storeOf = (index: number) => (stored[index] === INVALID_WRITESET ? { writeRefusal } : null);
     return validateAndPrepare(block, codes, this.state, { ...options, storeOf });
   }
 

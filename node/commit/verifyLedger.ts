@@ -1,15 +1,16 @@
 import { hex } from '#base/bytes.ts';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
-import type { StateDatabase, VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { validationCodeName } from '#fabric/protos/enumNames.ts';
-import { isPrivateNamespace } from '#node/ledger/state/namespaces.ts';
+import { isPrivateNamespace } from '#fabric/state/namespaces.ts';
 import { BlockPipeline } from './blockPipeline.ts';
 import type { CommittedBlock, ReceivedBlock } from './blockStages.ts';
-import type { OlderVerdict } from './olderVerdicts.ts';
+import type { OlderVerdict } from '#fabric/validation/olderVerdicts.ts';
 import { ShadowLedger } from './shadowLedger.ts';
-import type { ValidationPlugins } from './validationPlugins.ts';
+import type { ValidationPlugins } from '#fabric/validation/policies/validationPlugins.ts';
 
 /** An inconsistency in a stored ledger. */
 export type Discrepancy =

@@ -1,5 +1,5 @@
 import type { common, peer } from '@hyperledger/fabric-protos';
-import type { EndorsementRules } from '#node/commit/endorsementRules.ts';
+import type { EndorsementRules } from '#fabric/validation/policies/endorsementRules.ts';
 import { DiscoveryError } from './discoveryError.ts';
 
 /** The endorsement policies that count for one call of a chaincode. */

@@ -1,6 +1,6 @@
 import type { peer } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { definedRules, type EndorsementRules, lifecycleRules } from '#node/commit/endorsementRules.ts';
+import { definedRules, type EndorsementRules, lifecycleRules } from '#fabric/validation/policies/endorsementRules.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
 import type { ChannelPeer, KnownPeers } from '#node/gossip/gossipPeer.ts';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';

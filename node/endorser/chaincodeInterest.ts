@@ -1,8 +1,8 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { SimulationResults } from '#node/ledger/simulator/txSimulator.ts';
-import { VALIDATION_PARAMETER } from '#node/ledger/state/stateMetadata.ts';
+import { VALIDATION_PARAMETER } from '#fabric/state/stateMetadata.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
-import { sortedKeys } from '../ledger/state/keyOrder.ts';
+import { sortedKeys } from '#fabric/state/keyOrder.ts';
 
 /** The parts of a transaction's effect on one namespace that its endorsement depends on. */
 interface Touched {

@@ -9,5 +9,5 @@ export {
   type EndorsementPluginFactory,
 } from './endorsementPlugins.ts';
 export { unpackHeaders } from './unpackProposal.ts';
-export type { ValidationContext, ValidationPlugin } from '#node/commit/validationPlugins.ts';
+export type { ValidationContext, ValidationPlugin } from '#fabric/validation/policies/validationPlugins.ts';
 export { IdentityView } from '#fabric/protos/serializedIdentity.ts';

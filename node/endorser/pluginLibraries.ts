@@ -2,7 +2,7 @@ import { registerHooks } from 'node:module';
 import { isAbsolute, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { textOfError } from '#base/errorText.ts';
-import type { ValidationPlugin } from '#node/commit/validationPlugins.ts';
+import type { ValidationPlugin } from '#fabric/validation/policies/validationPlugins.ts';
 import type { EndorsementPluginFactory } from './endorsementPlugins.ts';
 import { EndorserError } from './endorserError.ts';
 

@@ -1,5 +1,5 @@
 import { common } from '@hyperledger/fabric-protos';
-import { VALIDATION_PARAMETER } from '#node/ledger/state/stateMetadata.ts';
+import { VALIDATION_PARAMETER } from '#fabric/state/stateMetadata.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { printPolicyRule, signaturePolicyRule } from '#fabric/protos/policyText.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';

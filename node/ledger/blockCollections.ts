@@ -1,10 +1,10 @@
 import { fieldKey, LEGACY_NAMESPACE, legacyCollectionsKey, NAMESPACES } from '#fabric/definitions/definitionState.ts';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import { stateDataBytes } from '#fabric/protos/stateDataMessage.ts';
-import type { MvccResult } from './mvcc/mvcc.ts';
+import type { MvccResult } from '#fabric/validation/mvcc/mvcc.ts';
 import type { CollectionConfigInfo, CollectionHistory } from './privateData/collectionHistory.ts';
 import type { BlockToLive } from '#fabric/privateData/privateData.ts';
-import type { StateReader } from './state/stateDatabase.ts';
+import type { StateReader } from '#fabric/state/stateReader.ts';
 
 /** Every committed definition writes its sequence, even if other fields do not change. */
 const SEQUENCE_KEY = /^namespaces\/fields\/([^/]+)\/Sequence$/;

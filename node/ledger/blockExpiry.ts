@@ -2,12 +2,12 @@ import { sha256 } from '#base/sha256.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { addExpiredUpdates, type ExpiringBlock, hashesWritten, type WrittenHash } from './mvcc/expiredUpdates.ts';
-import type { MvccResult } from './mvcc/mvcc.ts';
+import type { MvccResult } from '#fabric/validation/mvcc/mvcc.ts';
 import type { LedgerStores } from './ledgerStores.ts';
 import type { CollectionConfigInfo } from './privateData/collectionHistory.ts';
 import { decodeWrites } from './privateData/privateDataEntries.ts';
-import { hashedKeyBytes } from './state/namespaces.ts';
-import type { StateReader } from './state/stateDatabase.ts';
+import { hashedKeyBytes } from '#fabric/state/namespaces.ts';
+import type { StateReader } from '#fabric/state/stateReader.ts';
 
 const PREFIX_BYTES = 'slscc\0'.length;
 const SUFFIX_BYTES = '~collection'.length + 8;

@@ -4,12 +4,13 @@ import { NOT_VALIDATED } from '#fabric/protos/enumNames.ts';
 import { definedCollections } from './blockCollections.ts';
 import { LedgerError } from './ledgerError.ts';
 import type { LedgerStores } from './ledgerStores.ts';
-import type { MvccResult, PurgeUpdate } from './mvcc/mvcc.ts';
-import { validateAndPrepare } from './mvcc/validateAndPrepare.ts';
+import type { MvccResult, PurgeUpdate } from '#fabric/validation/mvcc/mvcc.ts';
+import { validateAndPrepare } from '#fabric/validation/mvcc/validateAndPrepare.ts';
 import type { CollectionConfigInfo } from './privateData/collectionHistory.ts';
 import type { PurgeMarker } from '#fabric/privateData/privateData.ts';
-import { hashedKeyBytes } from './state/namespaces.ts';
-import type { Height, StateReader } from './state/stateDatabase.ts';
+import { hashedKeyBytes } from '#fabric/state/namespaces.ts';
+import type { Height } from '#fabric/state/height.ts';
+import type { StateReader } from '#fabric/state/stateReader.ts';
 
 /** The height of the state after a block is committed (in Fabric, the height of its last transaction). */
 export function savepointOf(block: BlockView): Height {

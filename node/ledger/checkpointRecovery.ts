@@ -1,9 +1,9 @@
 import { sha256 } from '#base/sha256.ts';
 import type { LedgerStores } from './ledgerStores.ts';
 import { lateUpdates } from './privateData/lateUpdates.ts';
-import { collectionOf, hashedKey, hashedNamespace, isPrivateNamespace } from './state/namespaces.ts';
+import { collectionOf, hashedKey, hashedNamespace, isPrivateNamespace } from '#fabric/state/namespaces.ts';
 import type { StateDatabase } from './state/stateDatabase.ts';
-import { StateUpdates } from './state/stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 
 /**
  * Completes an in-memory state after the blocks since its checkpoint were replayed. The replay cannot repeat two kinds of changes of

@@ -4,7 +4,7 @@ import { LedgerError } from './ledgerError.ts';
 import type { LedgerStores, StoreOptions } from './ledgerStores.ts';
 import { addPrivateUpdates, addPurges } from './mvcc/privateUpdates.ts';
 import { joinedFrom } from './snapshots/joinFromSnapshot.ts';
-import type { Height } from './state/stateDatabase.ts';
+import type { Height } from '#fabric/state/height.ts';
 
 /** Called for each block that a database recovered. */
 export type RecoveryProgress = (progress: { readonly block: number; readonly height: number }) => void;

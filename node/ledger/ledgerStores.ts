@@ -15,7 +15,7 @@ import { MemoryStateDatabase } from './state/memoryStateDatabase.ts';
 import { readStateCheckpoint } from './state/stateCheckpoint.ts';
 import type { RemoteState } from './state/remoteState.ts';
 import type { StateDatabase } from './state/stateDatabase.ts';
-import { StateError } from './state/stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 
 /** Folders of a peer's ledgers, with the names that a Go peer uses. Block files have Fabric's format. The databases have FTL's own. */
 export const LEDGER_FOLDERS = {

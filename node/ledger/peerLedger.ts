@@ -11,9 +11,9 @@ import { completeReplay } from './checkpointRecovery.ts';
 import { LedgerError } from './ledgerError.ts';
 import { recoverDatabases, lastCommitHash, type RecoveryProgress } from './ledgerRecovery.ts';
 import { forgetOtherState, LEDGER_FOLDERS, type LedgerStores, openStores, type StoreOptions } from './ledgerStores.ts';
-import type { MvccOptions, MvccResult } from './mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from '#fabric/validation/mvcc/mvcc.ts';
 import { addPrivateUpdates, addPurges } from './mvcc/privateUpdates.ts';
-import { validateAndPrepare } from './mvcc/validateAndPrepare.ts';
+import { validateAndPrepare } from '#fabric/validation/mvcc/validateAndPrepare.ts';
 import { lateUpdates } from './privateData/lateUpdates.ts';
 import type { MissingOfBlock, MissingPrivateData, TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { exportSnapshot } from './snapshots/exportSnapshot.ts';
@@ -21,7 +21,7 @@ import { joinFromSnapshot } from './snapshots/joinFromSnapshot.ts';
 import { SnapshotError } from './snapshots/snapshotError.ts';
 import { type SnapshotMetadata, verifySnapshot } from './snapshots/snapshotMetadata.ts';
 import { LevelStateDatabase } from './state/levelStateDatabase.ts';
-import { CONFIG_KEY, CONFIG_NAMESPACE } from './state/namespaces.ts';
+import { CONFIG_KEY, CONFIG_NAMESPACE } from '#fabric/state/namespaces.ts';
 
 export interface PeerLedgerOptions extends StoreOptions {
   /** Called while databases recover from the block files. */

@@ -3,7 +3,7 @@ import { orTimeout } from '#base/race.ts';
 import type { ChaincodeLog } from '#node/chaincode/chaincodeLog.ts';
 import type { IndexFile } from '#node/chaincode/packages/indexFiles.ts';
 import { CouchError } from '#node/ledger/state/couch/couchError.ts';
-import { privateNamespace } from '#node/ledger/state/namespaces.ts';
+import { privateNamespace } from '#fabric/state/namespaces.ts';
 import type { QueryIndexes } from '#node/ledger/state/richQueries.ts';
 import type { LocalDefinition } from './chaincodeDefinitionCache.ts';
 

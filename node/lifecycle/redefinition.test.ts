@@ -1,7 +1,7 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
-import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { chaincodeData, collectionsOf } from '#test/kit/blocks/lsccTransactions.ts';
 import {
   approval,

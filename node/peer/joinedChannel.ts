@@ -1,7 +1,7 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { BlockPipeline, type BlockPipelineOptions } from '#node/commit/blockPipeline.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
-import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
+import type { ValidationPlugins } from '#fabric/validation/policies/validationPlugins.ts';
 import { CommitError, type CommitErrorCode } from '#fabric/validation/commitError.ts';
 import type { BlockSource } from '#node/deliver/blockSource.ts';
 import { PeerLedger, type PeerLedgerOptions } from '#node/ledger/peerLedger.ts';

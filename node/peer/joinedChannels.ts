@@ -11,7 +11,7 @@ import type { RecoveryProgress } from '#node/ledger/ledgerRecovery.ts';
 import { readSnapshot } from '#node/ledger/snapshots/joinFromSnapshot.ts';
 import { SnapshotError } from '#node/ledger/snapshots/snapshotError.ts';
 import { verifySnapshot } from '#node/ledger/snapshots/snapshotMetadata.ts';
-import { StateError } from '#node/ledger/state/stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { recordedText } from '#base/errorText.ts';

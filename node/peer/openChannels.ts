@@ -1,6 +1,6 @@
 import { refusedInForce } from '#fabric/validation/ruleSets.ts';
 import type { PeerSettings } from '#node/settings/peerSettings.ts';
-import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
+import type { ValidationPlugins } from '#fabric/validation/policies/validationPlugins.ts';
 import type { BlockSources } from '#node/deliver/blockSource.ts';
 import type { StoreOptions } from '#node/ledger/ledgerStores.ts';
 import type { CheckpointOptions } from '#node/ledger/state/checkpointSchedule.ts';

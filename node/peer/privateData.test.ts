@@ -6,7 +6,7 @@ import { peerDeliver } from '#node/deliver/peerDeliver.ts';
 import { seekEnvelope } from '#fabric/client/seekEnvelope.ts';
 import { callContext, requestsOf } from '#test/kit/orderer/memoryChain.ts';
 import { encodeTxPrivateData } from '#fabric/privateData/txPrivateRwset.ts';
-import { privateNamespace } from '#node/ledger/state/namespaces.ts';
+import { privateNamespace } from '#fabric/state/namespaces.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';

@@ -4,7 +4,7 @@ import type { CollectionConfig } from '#fabric/definitions/collectionConfig.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import { isEligible } from '#fabric/definitions/collectionMembers.ts';
 import { definedCollections } from '#node/ledger/blockCollections.ts';
-import type { MvccOptions, MvccResult } from '#node/ledger/mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from '#fabric/validation/mvcc/mvcc.ts';
 import type { PeerLedger, PreparedBlock, RunStep } from '#node/ledger/peerLedger.ts';
 import {
   type ExpectedPrivateData,

@@ -21,7 +21,10 @@ export const BLOCK_EXAMPLE: BlockOverview = {
   unobserved: [],
 };
 
-export const BLOCK_DETAILS_EXAMPLE: BlockDetails & { readonly previousHashMatches: boolean | null } = {
+export const BLOCK_DETAILS_EXAMPLE: BlockDetails & {
+  readonly previousHashMatches: boolean | null;
+  readonly transactionsVerified: boolean;
+} = {
   ...BLOCK_EXAMPLE,
   commits: [
     {
@@ -52,4 +55,5 @@ export const BLOCK_DETAILS_EXAMPLE: BlockDetails & { readonly previousHashMatche
   previousHashMatches: null,
   dataHashMatches: null,
   signatures: null,
+  transactionsVerified: false,
 };

@@ -2,6 +2,7 @@ import { cursorBelow } from '#store/core/pages.ts';
 import { BlockDetails } from '#trace/block.ts';
 import { readHashStart } from '#trace/search/writtenHash.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { blockChecks } from './blockChecks.ts';
 import { BLOCK_DETAILS_EXAMPLE, BLOCK_EXAMPLE } from './examples.ts';
 import { given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
@@ -55,7 +56,7 @@ export const getBlock = jsonOperation({
     }
     const before = number === 0 ? null : await store.block(channel, number - 1);
     const previousHashMatches = isSame(block.previousHash, before?.hash ?? null);
-    return { body: { ...block, previousHashMatches }, cache: 'revalidate' };
+    return { body: { ...block, previousHashMatches, ...(await blockChecks(store, block)) }, cache: 'revalidate' };
   },
 });
 

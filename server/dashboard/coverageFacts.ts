@@ -1,3 +1,4 @@
+import { NumberRanges } from '#base/numberRanges.ts';
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
 import { countOf, figureOf } from '#trace/figures.ts';
@@ -6,10 +7,13 @@ import { shownLag } from '#trace/lag.ts';
 import { blocksPath } from '#trace/pagePaths.ts';
 import { isLimited } from '#trace/reader.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { KnownChannel } from '#trace/topology/summaries.ts';
-import { type Basis, fact, findingFacts } from './facts.ts';
+import { blocksOf } from '#trace/verification/verifiedBlocks.ts';
+import { chainFacts } from './chainFacts.ts';
+import { asNote, type Basis, fact, findingFacts } from './facts.ts';
+import { faultFacts } from './faultFacts.ts';
 import { counted, scopeOf } from './periodFigures.ts';
 import type { Fact } from './schemas.ts';
+import type { VerifiedPeriod } from './verifiedPeriod.ts';
 
 const SOURCES = { path: '/sources' };
 
@@ -30,7 +34,6 @@ const TEXTS = defineTexts('coverageFacts', {
     '{number} 笔交易的结果未知。',
     'The outcome of 1 transaction is unknown.',
   ],
-  blocks: ['FTL has every block of this period that it knows of.', 'FTL 拥有其所知的本期全部区块。'],
   noLogs: [
     'FTL has no logs of the servers, so it does not see attempts that never reached the ledger.',
     'FTL 没有服务器的日志，因此看不到未进入账本的尝试。',
@@ -50,62 +53,75 @@ const TEXTS = defineTexts('coverageFacts', {
   ],
 });
 
-/** What FTL could not see of the period. */
+/** Whether FTL has all blocks of the period, and they are unaltered. Logs are not part of the ledger, so what they lack is only a note. */
 export async function coverageFacts(basis: Basis): Promise<Fact[]> {
-  const { store, period, statistics } = basis;
+  const { store, period, statistics, verified } = basis;
   const { visibility } = store;
   const from = Date.parse(period.from);
   const completeness = await completenessOf(store);
   const keptFrom = await (isLimited(store) ? store.retentionMark() : readRetentionMark(store));
-  const channels = (await store.channels()).filter(
-    ({ channel, height }) => height > 0 && channel === (period.channel ?? channel),
-  );
-  const gaps = (await Promise.all(channels.map((channel) => gapFacts(basis, channel)))).flat();
+  const faults = faultFacts(basis, 'coverage');
   const names = [...(visibility?.organizations ?? []), ...(visibility?.channels ?? [])];
   const lacking = [
-    completeness !== null && from < Date.parse(completeness.from) && fact('no', TEXTS.unread(), SOURCES),
-    (from < keptFrom || statistics.expired !== undefined) && fact('no', TEXTS.deleted()),
+    completeness !== null && from < Date.parse(completeness.from) && fact('unknown', TEXTS.unread(), SOURCES),
+    (from < keptFrom || statistics.expired !== undefined) && fact('unknown', TEXTS.deleted()),
     (await shownLag(store)) !== null && fact('unknown', TEXTS.behind(), SOURCES),
-    ...gaps,
+    ...(await Promise.all(verified.map((one) => gapFacts(basis, one)))).flat(),
   ].filter((one) => one !== false);
   const unknown = figureOf('unknown', statistics.states, scopeOf(period));
   return [
-    ...findingFacts(basis, ['records_altered', 'records_missing']),
-    ...(visibility === undefined ? [] : [fact('no', TEXTS.limited({ names: { list: names } }))]),
-    ...(lacking.length === 0 && channels.length > 0 ? [fact('yes', TEXTS.blocks())] : lacking),
-    ...(unknown.count === 0 ? [] : [fact('no', TEXTS.open(counted(unknown.count)), { transactions: unknown })]),
+    ...faults,
+    ...lacking,
+    ...(await chainFacts(basis, lacking.length > 0 || faults.some(({ answer }) => answer === 'no'))),
+    ...(visibility === undefined ? [] : [fact(null, TEXTS.limited({ names: { list: names } }))]),
+    ...(unknown.count === 0 ? [] : [fact(null, TEXTS.open(counted(unknown.count)), { transactions: unknown })]),
+    ...findingFacts(basis, ['records_missing']).map(asNote),
     // The logs of other organisations are hidden from a limited account, so it cannot be told which are missing.
     ...(visibility === undefined ? [await logFact(basis)] : []),
   ];
 }
 
-/** A missing block has no time, so the period is cleared only if a transaction after the newest gap is older than the period. */
-async function gapFacts({ store, period }: Basis, { channel, height }: KnownChannel): Promise<Fact[]> {
-  const { lastBlock, gaps } = await store.blockGaps(channel);
+/** A missing block has no time, so only the transactions of its neighbours can clear the period. */
+export async function gapFacts({ store, period }: Basis, verified: VerifiedPeriod): Promise<Fact[]> {
+  const {
+    channel,
+    height,
+    gaps: { lastBlock, gaps },
+  } = verified;
+  const missing = new NumberRanges(gaps.map((gap) => [gap.firstBlock, gap.lastBlock]));
   // Logs report the newest block a moment before it is collected.
-  const block = lastBlock < height - (lastBlock === 0 ? 1 : 2) ? lastBlock + 1 : gaps.at(-1)?.lastBlock;
-  if (block === undefined) {
-    return [];
+  if (lastBlock < height - (lastBlock === 0 ? 1 : 2)) {
+    missing.add(lastBlock + 1, height - 1);
   }
-  const isBefore =
-    block < lastBlock && (await store.countTraces({ channel, block: block + 1, to: period.from }, 1)) > 0;
-  return isBefore ? [] : [fact('no', TEXTS.gaps({ channel, block }), { path: blocksPath(channel) })];
+  // A refused block is not missing, and importing it again would not help.
+  const refused = blocksOf(verified.found.faults.filter((span) => verified.overlaps(span)));
+  for (const [first, last] of missing.without(refused.ranges).ranges.toReversed()) {
+    if ((await store.countTraces({ channel, block: last + 1, to: period.from }, 1)) > 0) {
+      break;
+    }
+    if ((await store.countTraces({ channel, block: first - 1, from: period.to }, 1)) === 0) {
+      return [
+        fact('unknown', TEXTS.gaps({ channel, block: last > lastBlock ? first : last }), { path: blocksPath(channel) }),
+      ];
+    }
+  }
+  return [];
 }
 
 async function logFact({ store, period }: Basis): Promise<Fact> {
   const nodes = (await store.nodes()).filter(({ kind }) => kind === 'peer' || kind === 'orderer');
   const logged = nodes.filter(({ observed }) => observed);
   if (logged.length === 0) {
-    return fact('no', TEXTS.noLogs(), SOURCES);
+    return fact(null, TEXTS.noLogs(), SOURCES);
   }
   if (logged.length < nodes.length) {
-    return fact('no', TEXTS.someLogs({ count: nodes.length - logged.length, all: nodes.length }), SOURCES);
+    return fact(null, TEXTS.someLogs({ count: nodes.length - logged.length, all: nodes.length }), SOURCES);
   }
   const starts = logged.flatMap(({ firstSeenAt }) => (firstSeenAt === null ? [] : Date.parse(firstSeenAt)));
   const end = Math.min(Math.min(...starts) - MINUTE_MS, Date.parse(period.to));
   const earlier =
     end > Date.parse(period.from) ? await store.countStates({ ...period, to: new Date(end).toISOString() }) : {};
   return countOf('total', earlier) > 0
-    ? fact('no', TEXTS.lateLogs(), SOURCES)
-    : fact('yes', TEXTS.logs({ count: nodes.length }), SOURCES);
+    ? fact(null, TEXTS.lateLogs(), SOURCES)
+    : fact(null, TEXTS.logs({ count: nodes.length }), SOURCES);
 }

@@ -8,16 +8,21 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { counted, scopeOf } from './periodFigures.ts';
 import type { DashboardPeriod, Fact } from './schemas.ts';
+import type { VerifiedPeriod } from './verifiedPeriod.ts';
 
 const TEXTS = defineTexts('dashboardFacts', {
   finding: ['{title}: {number} transactions.', '{title}：{number} 笔交易。', '{title}: 1 transaction.'],
 });
 
-/** What each question about the record is answered from. */
-export interface Basis {
+export interface Figures {
   readonly store: UserStore;
   readonly period: DashboardPeriod;
   readonly statistics: Statistics;
+}
+
+/** What each question about the record is answered from. */
+export interface Basis extends Figures {
+  readonly verified: readonly VerifiedPeriod[];
 }
 
 /** The states of the transactions that are known to be in the ledger. */
@@ -29,7 +34,9 @@ export const fact = (answer: Fact['answer'], text: Text, link: Pick<Fact, 'trans
   ...link,
 });
 
-export const countOfFinding = ({ findings }: Statistics, code: FindingCode): number =>
+export const asNote = (one: Fact): Fact => ({ ...one, answer: null });
+
+const countOfFinding = ({ findings }: Statistics, code: FindingCode): number =>
   findings.reduce((sum, one) => sum + (one.code === code ? one.count : 0), 0);
 
 /** A `no` for each of these findings that the period has. */

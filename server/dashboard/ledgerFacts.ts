@@ -4,7 +4,9 @@ import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
 import { blockPath, blocksPath } from '#trace/pagePaths.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type Basis, fact, findingFacts } from './facts.ts';
+import { faultFacts } from './faultFacts.ts';
 import type { DashboardPeriod, Fact } from './schemas.ts';
+import type { VerifiedPeriod } from './verifiedPeriod.ts';
 
 const TEXTS = defineTexts('ledgerFacts', {
   same: [
@@ -19,6 +21,14 @@ const TEXTS = defineTexts('ledgerFacts', {
     '{channel}: {count} of {all} servers (peers) agree. FTL cannot compare the others.',
     '{channel}：{all} 台服务器（节点）中有 {count} 台一致。FTL 无法比较其余的。',
   ],
+  copies: [
+    '{channel}: the {count} copies that FTL has read agree up to block {block}.',
+    '{channel}：FTL 读取的 {count} 份副本直到区块 {block} 均一致。',
+  ],
+  someCopies: [
+    '{channel}: the {count} copies that FTL has read agree up to block {block}, but it knows {all} servers (peers).',
+    '{channel}：FTL 读取的 {count} 份副本直到区块 {block} 均一致，但已知的服务器（节点）有 {all} 台。',
+  ],
   different: ['{channel}: the copies differ at block {block}.', '{channel}：各副本在区块 {block} 处不一致。'],
   mixed: [
     '{channel}: FTL has records of several networks with this name, so it cannot compare the copies.',
@@ -32,20 +42,66 @@ const TEXTS = defineTexts('ledgerFacts', {
   limited: ['Your account does not see all servers of other organisations.', '您的账户看不到其他组织的全部服务器。'],
 });
 
-/** Whether the peers hold the same blocks. A commit hash covers all earlier blocks, so the newest comparison also answers for the period. */
+/**
+ * Whether the peers hold the same blocks, by their logs or by the copies that FTL has read. A commit hash covers all earlier blocks, so the
+ * newest comparison in the logs also answers for the period.
+ */
 export async function ledgerFacts(basis: Basis, now: number): Promise<Fact[]> {
-  const { store, period } = basis;
+  const { store, period, verified } = basis;
+  const faults = faultFacts(basis, 'ledgers');
   const ledgers = await compareLedgers(store, period.channel, now);
-  const uncompared = ledgers.filter(({ state }) => state === 'unknown').map(({ channel }) => channel);
+  const facts: Fact[] = [];
+  const uncompared: string[] = [];
+  for (const ledger of ledgers) {
+    const ofLogs = ledger.state === 'unknown' ? null : factOf(ledger, period, now);
+    const own = verified.find(({ channel }) => channel === ledger.channel);
+    const mayCompare = own !== undefined && ledger.conflict === null && ofLogs?.answer !== 'yes';
+    const ofCopies = mayCompare ? await copiesFact(own, ledger.peers.length, period, now) : null;
+    const best = ofCopies?.answer === 'yes' ? ofCopies : (ofLogs ?? ofCopies);
+    if (best === null) {
+      uncompared.push(ledger.channel);
+    } else {
+      facts.push(best);
+    }
+  }
   return [
-    ...findingFacts(basis, ['block_signature_invalid', 'records_contradict_ledger', 'codes_diverge']),
-    ...ledgers.filter(({ state }) => state !== 'unknown').map((ledger) => factOf(ledger, period, now)),
-    ...(uncompared.length === 0
+    ...faults,
+    ...findingFacts(basis, ['records_contradict_ledger', 'records_altered', 'codes_diverge']),
+    ...facts,
+    ...(uncompared.length === 0 || faults.some(({ answer }) => answer === 'no')
       ? []
       : [fact('unknown', TEXTS.uncompared({ channels: { list: uncompared } }), { path: '/blocks' })]),
     ...(ledgers.length === 0 ? [fact('unknown', TEXTS.none())] : []),
     ...((store.visibility?.organizations ?? null) === null ? [] : [fact('unknown', TEXTS.limited())]),
   ];
+}
+
+/** Null unless two copies have all blocks of the period. @param peers the number of known peers */
+async function copiesFact(
+  verified: VerifiedPeriod,
+  peers: number,
+  period: DashboardPeriod,
+  now: number,
+): Promise<Fact | null> {
+  const { channel, found, stored } = verified;
+  // In a running network, the newest blocks are always still on their way to some peer.
+  const to = new Date(
+    Math.max(Date.parse(period.from) + 1, Math.min(Date.parse(period.to), now - MINUTE_MS)),
+  ).toISOString();
+  const ends: number[] = [];
+  for (const { sound } of found.copies.length > 1 && found.genesis.length < 2 ? found.copies : []) {
+    const last = Math.max(0, ...sound.map(([, end]) => end));
+    if (last > 0 && (await verified.firstUsed(stored.without(sound), { to })) === undefined) {
+      ends.push(last);
+    }
+  }
+  const [values, link] = [{ channel, count: ends.length, block: Math.min(...ends) }, { path: blocksPath(channel) }];
+  if (ends.length < 2) {
+    return null;
+  }
+  return ends.length < peers
+    ? fact('unknown', TEXTS.someCopies({ ...values, all: peers }), link)
+    : fact('yes', TEXTS.copies(values), link);
 }
 
 function factOf(ledger: LedgerComparison, period: DashboardPeriod, now: number): Fact {

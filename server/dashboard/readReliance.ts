@@ -1,69 +1,81 @@
 import { searchOf } from '#trace/figures.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
 import type { RequestContext } from '../http/operation.ts';
 import { coverageFacts } from './coverageFacts.ts';
 import { creatorFacts, recordedIn } from './creatorFacts.ts';
-import { countOfFinding, RECORDED } from './facts.ts';
+import { findingFacts, RECORDED } from './facts.ts';
 import { ledgerFacts } from './ledgerFacts.ts';
 import { scopeOf, statisticsOf } from './periodFigures.ts';
-import { checkPolicies } from './policyChecks.ts';
 import { policyFacts } from './policyFacts.ts';
-import { type Answer, type DashboardPeriod, type Fact, type Reliance, RELIANCE_TOPICS } from './schemas.ts';
+import { type Answer, type DashboardPeriod, type Fact, type Reliance, RELIANCE_TOPICS, type Topic } from './schemas.ts';
+import { verifiedPeriods } from './verifiedPeriod.ts';
 
 const TEXTS = defineTexts('reliance', {
   creators: ['Is every signer known?', '每笔交易的签名者都已知吗？'],
-  policies: ['Were valid calls duly approved?', '有效的调用都获得了所需的批准吗？'],
+  policies: ['Was every transaction signed and duly approved?', '每笔交易都按规则的要求签名并获得批准了吗？'],
   ledgers: ['Do all copies of the ledger agree?', '账本的所有副本都一致吗？'],
-  coverage: ['Did FTL see everything?', 'FTL 看到了全部内容吗？'],
-  yes: ['Yes. The record passed all four checks.', '可以。记录通过了全部四项检查。'],
-  no: ['Not fully. FTL found something that needs a closer look.', '不完全可以。FTL 发现了需要进一步查看的情况。'],
-  partly: [
-    'In part. FTL found no fault, but can confirm only {count} of 4 points.',
-    '部分可以。FTL 未发现问题，但四项中只能确认 {count} 项。',
+  coverage: ['Is the ledger whole and unaltered?', '账本完整且未被更改吗？'],
+  yes: ['Yes. The record passed all three checks.', '可以。记录通过了全部三项检查。'],
+  no: ['No. The record failed a check.', '不可以。记录有一项检查未通过。'],
+  uncompared: [
+    'Yes for this copy: it is whole and duly approved. FTL cannot tell whether all other copies agree.',
+    '这份副本可信：它完整且获得了所需的批准。FTL 无法判断其他副本是否都一致。',
   ],
-  unknown: ['Cannot tell. FTL can confirm none of the 4 points.', '无法判断。四项中 FTL 一项也无法确认。'],
+  partly: ['In part. FTL can confirm only {count} of 3 points.', '部分可以。三项中 FTL 只能确认 {count} 项。'],
+  unknown: ['Cannot tell. FTL can confirm none of the 3 points.', '无法判断。三项中 FTL 一项也无法确认。'],
 });
 
-/**
- * Whether the record of a period can be relied on. The page, the report and the command share it.
- * @param maxChecks bounds the work of this call. The answer then has `isChecking` until further calls have done the rest
- */
+/** Whether the record of a period can be relied on. The page, the report and the command share it. */
 export async function readReliance(
-  { store }: RequestContext,
+  { store }: Pick<RequestContext, 'store'>,
   period: DashboardPeriod,
-  maxChecks = Infinity,
 ): Promise<Reliance> {
+  const now = Date.now();
   const statistics = await statisticsOf(store, period);
-  const basis = { store, period, statistics };
-  const checks = await checkPolicies(store, period, maxChecks);
+  const basis = { store, period, statistics, verified: await verifiedPeriods(store, period, now) };
   const facts = {
     creators: await creatorFacts(basis),
-    policies: policyFacts(basis, checks),
-    ledgers: await ledgerFacts(basis, Date.now()),
+    policies: await policyFacts(basis, now),
+    ledgers: await ledgerFacts(basis, now),
     coverage: await coverageFacts(basis),
   };
-  const answers = RELIANCE_TOPICS.map((topic) => ({
-    topic,
-    question: messageOf(TEXTS[topic]()),
-    answer: answerOf(facts[topic]),
-    facts: facts[topic],
-  }));
-  // What FTL did not see is not a fault of the record, unless somebody has altered it.
-  const hasFault =
-    answers.some(({ topic, answer }) => answer === 'no' && topic !== 'coverage') ||
-    countOfFinding(statistics, 'records_altered') > 0;
-  const count = answers.filter(({ answer }) => answer === 'yes').length;
-  const answer = hasFault ? 'no' : count === answers.length ? 'yes' : 'unknown';
-  const verdict = answer === 'unknown' && count > 0 ? TEXTS.partly({ count }) : TEXTS[answer]();
+  // The findings count by the period's own transactions, and include those that an earlier release stored.
+  if (![facts.coverage, facts.policies, facts.ledgers].some((some) => answerOf(some) === 'no')) {
+    facts.coverage.unshift(...findingFacts(basis, ['block_signature_invalid']));
+    facts.policies.unshift(...findingFacts(basis, ['verification_failed']));
+  }
+  const answers = RELIANCE_TOPICS.map((topic) => {
+    const answer = answerOf(facts[topic]);
+    // What is confirmed of the other blocks would read like a clearance.
+    const shown = facts[topic].filter((one) => topic === 'creators' || answer !== 'no' || one.answer !== 'yes');
+    return { topic, question: messageOf(TEXTS[topic]()), answer, facts: shown };
+  });
+  const verdict = verdictOf((topic) => answerOf(facts[topic]));
+  const isOpen = [facts.coverage, facts.policies].flat().some(({ answer }) => answer === 'unknown');
   return {
-    verdict: { answer, ...messageOf(verdict) },
+    verdict: { answer: verdict.answer, ...messageOf(verdict.text) },
     transactions: {
       count: recordedIn(statistics.states),
       search: searchOf('total', { state: RECORDED, ...scopeOf(period) }),
     },
     answers,
-    isChecking: checks.isChecking,
+    isChecking: isOpen && basis.verified.some(({ isChecking }) => isChecking),
+  };
+}
+
+function verdictOf(answerTo: (topic: Topic) => Answer): { readonly answer: Answer; readonly text: Text } {
+  const all = [answerTo('coverage'), answerTo('policies'), answerTo('ledgers')];
+  const count = all.filter((answer) => answer === 'yes').length;
+  if (all.includes('no') || count === all.length) {
+    const answer = all.includes('no') ? 'no' : 'yes';
+    return { answer, text: TEXTS[answer]() };
+  }
+  const isOwnCopySound = count === 2 && answerTo('ledgers') === 'unknown';
+  return {
+    answer: 'unknown',
+    text: isOwnCopySound ? TEXTS.uncompared() : count > 0 ? TEXTS.partly({ count }) : TEXTS.unknown(),
   };
 }
 

@@ -11,7 +11,7 @@ import type { OrganizationFigures } from '#trace/statistics.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { RequestContext } from '../http/operation.ts';
-import type { Basis } from './facts.ts';
+import type { Figures } from './facts.ts';
 import { signerGroups, withoutGenesis } from './genesis.ts';
 import { ALL, scopeOf, startersOf, statisticsOf } from './periodFigures.ts';
 import type { Counted, DashboardPeriod, WhoDidWhat } from './schemas.ts';
@@ -107,7 +107,7 @@ export async function readWhoDidWhat({ store }: RequestContext, period: Dashboar
 }
 
 /** Whether logs show a transaction of the period. Stored sums answer for whole days. */
-async function hasLogs({ store, period }: Basis): Promise<boolean> {
+async function hasLogs({ store, period }: Figures): Promise<boolean> {
   return (await store.loggedPeriods({ ...period, maxPauseUs: DAY_MS * 1000 })).length > 0;
 }
 
@@ -118,7 +118,7 @@ async function activeOrganizations(store: UserStore): Promise<string[]> {
 }
 
 function signedBy(
-  { period, statistics }: Basis,
+  { period, statistics }: Figures,
   msp: string | null,
   group: OrganizationFigures | undefined,
   evidence: CountEvidence,
@@ -145,7 +145,7 @@ function signedBy(
 }
 
 /** Counts valid transactions. Stored sums can count all but the few in which a node was asked in vain, so those are counted apart. */
-async function countEndorsed({ store, period, statistics }: Basis, term: SearchTerm): Promise<number> {
+async function countEndorsed({ store, period, statistics }: Figures, term: SearchTerm): Promise<number> {
   const query = { ...period, ...term, state: 'valid' } as const;
   const usual = await store.countTraces({ ...query, not: { ...term.not, finding: ASKED_IN } }, ALL);
   const hasOthers = statistics.findings.some(({ code }) => ASKED_IN.includes(code));

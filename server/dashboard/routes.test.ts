@@ -3,10 +3,9 @@ import type { z } from 'zod';
 import { at, P2, stored } from '#store/conformance/exampleRecords.ts';
 import { EngineClient } from '#store/questions/engineClient.ts';
 import { type LedgerTransaction, ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
-import { replacing, testServer } from '#test/kit/server/runningServer.ts';
+import { testServer } from '#test/kit/server/runningServer.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { Principal } from '../http/principal.ts';
-import { readReliance } from './readReliance.ts';
 import { Reliance, Tiles, WhoDidWhat } from './schemas.ts';
 
 const USERS: Readonly<Record<string, Principal>> = {
@@ -57,13 +56,11 @@ const factsOf = ({ answers }: Reliance, topic: string) =>
   answers.find((one) => one.topic === topic)!.facts.map(({ message }) => message);
 
 describe('GET /api/v1/dashboard/reliance', () => {
-  it('confirms the ledgers of two peers with equal hashes, but no policies that were not collected', async () => {
+  it('confirms the ledgers of two peers with equal hashes, but no blocks that were not verified', async () => {
     const answer = await (await serve()).reliance();
     expect(answersOf(answer)).toMatchObject({ creators: 'yes', policies: 'unknown', ledgers: 'yes' });
     expect(answer).toMatchObject({ verdict: { answer: 'unknown' }, transactions: { count: 6 }, isChecking: false });
-    expect(factsOf(answer, 'policies')).toEqual([
-      'The network accepted 5 transactions whose rules or approvals FTL cannot check.',
-    ]);
+    expect(factsOf(answer, 'policies')).toEqual([expect.stringContaining('were stored without being verified')]);
   });
 
   it('does not take the blocks of one peer for the ledgers of all', async () => {
@@ -76,10 +73,10 @@ describe('GET /api/v1/dashboard/reliance', () => {
     expect(answersOf(answer)).toMatchObject({ creators: 'unknown', policies: 'unknown' });
   });
 
-  it('says no if a transaction has no known creator', async () => {
+  it('names a transaction without a known creator, which is no fault if the network has refused it', async () => {
     const { reliance } = await serve(ledgerWithContents([...LEDGER, { writes: {}, code: 'BAD_CREATOR_SIGNATURE' }]));
     const { verdict, answers } = await reliance();
-    expect(verdict.answer).toBe('no');
+    expect(verdict.answer).toBe('unknown');
     expect(answers[0]!.facts).toMatchObject([
       { answer: 'no', transactions: { count: 1 } },
       { answer: 'yes', transactions: { count: 6 } },
@@ -95,23 +92,9 @@ describe('GET /api/v1/dashboard/reliance', () => {
 
   it('tells a limited account what is hidden from it', async () => {
     const answer = await (await serve()).reliance(WHOLE, 'org2');
-    expect(answersOf(answer)).toMatchObject({ creators: 'unknown', ledgers: 'unknown', coverage: 'no' });
+    expect(answersOf(answer)).toMatchObject({ creators: 'unknown', policies: 'unknown', ledgers: 'unknown' });
+    expect(factsOf(answer, 'coverage')).toContain('Your account sees only a part of the network: Org2MSP.');
     expect(factsOf(answer, 'creators')[0]).toContain('who signed 5 transactions of other organisations');
-  });
-
-  it('checks policies in steps, and says no if a valid transaction fails its own evaluation', async () => {
-    const { server } = await serve();
-    const store = replacing({
-      async trace(key) {
-        const trace = (await server.store.trace(key))!;
-        return { ...trace, policy: { ...trace.policy, evaluated: trace.block?.number !== 1 } };
-      },
-    })(server.store);
-    const first = await readReliance({ store }, WHOLE, 3);
-    expect([first.isChecking, answersOf(first)['policies']]).toEqual([true, 'unknown']);
-    const second = await readReliance({ store }, WHOLE, 3);
-    expect(second).toMatchObject({ isChecking: false, verdict: { answer: 'no' } });
-    expect(second.answers[1]!.facts[0]).toMatchObject({ answer: 'no', transactions: { count: 1 } });
   });
 });
 

@@ -8,13 +8,11 @@ import { Iso } from '../http/schemas.ts';
 import { unknownNames } from '../names/knownNames.ts';
 import { TimeZone } from '../traces/exportRoutes.ts';
 import { PERIOD_EXAMPLE, RELIANCE_EXAMPLE, TILES_EXAMPLE, WHO_DID_WHAT_EXAMPLE } from './examples.ts';
-import { MAX_CHECKED } from './policyChecks.ts';
 import { readReliance } from './readReliance.ts';
 import { readTiles, type TilesContext } from './readTiles.ts';
 import { readWhoDidWhat } from './readWhoDidWhat.ts';
 import { type DashboardPeriod, Reliance, Tiles, WhoDidWhat } from './schemas.ts';
 
-const CHECKS_PER_REQUEST = 1000;
 const LATEST = Date.UTC(2200, 0);
 
 const TEXTS = defineTexts('dashboardRoutes', {
@@ -53,11 +51,12 @@ export const getReliance = jsonOperation({
   path: '/api/v1/dashboard/reliance',
   long: { reads: 'store', module: import.meta.url },
   summary: 'Whether the record of a period can be relied on',
-  description: `Answers whether the creators are known, the valid transactions met their endorsement policies, the peers hold the same blocks, and FTL saw everything. FTL evaluates the policies of the newest ${MAX_CHECKED.toLocaleString('en')} valid transactions itself. Repeat the request until \`isChecking\` is false.`,
+  description:
+    'Answers whether the ledger is whole and unaltered (`coverage`), each transaction was signed and approved as the rules demand (`policies`), the copies agree (`ledgers`), and the signers are known (`creators`). It rests on the checks that FTL made when the blocks arrived.',
   query: PeriodQuery,
   answer: { name: 'Reliance', schema: Reliance, description: 'A verdict and four answers', example: RELIANCE_EXAMPLE },
   async handle({ query }, context) {
-    return { body: await readReliance(context, await periodOf(context, query), CHECKS_PER_REQUEST) };
+    return { body: await readReliance(context, await periodOf(context, query)) };
   },
 });
 

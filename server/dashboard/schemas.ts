@@ -28,14 +28,15 @@ const Fact = Sentence.extend({
 export type Fact = z.infer<typeof Fact>;
 
 export const RELIANCE_TOPICS = ['creators', 'policies', 'ledgers', 'coverage'] as const;
+export type Topic = (typeof RELIANCE_TOPICS)[number];
 
 export const Reliance = z.object({
   verdict: Sentence.extend({ answer: Answer }),
   transactions: Counted.describe('The valid and invalid transactions of the period'),
-  answers: z.array(
-    z.object({ topic: z.enum(RELIANCE_TOPICS), question: Sentence, answer: Answer, facts: z.array(Fact) }),
-  ),
-  isChecking: z.boolean().describe('FTL is still checking policies. Each further request checks more'),
+  answers: z
+    .array(z.object({ topic: z.enum(RELIANCE_TOPICS), question: Sentence, answer: Answer, facts: z.array(Fact) }))
+    .describe('`coverage`, `policies` and `ledgers` decide the verdict. The page shows what `creators` lacks as notes'),
+  isChecking: z.boolean().describe('Blocks of the period are waiting for verification, so ask again later'),
 });
 export type Reliance = z.infer<typeof Reliance>;
 

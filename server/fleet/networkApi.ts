@@ -29,6 +29,7 @@ import { TraceMetrics } from '../traceMetrics/traceMetrics.ts';
 import { FigureCache } from './figureCache.ts';
 import { type RangeName, readFigures } from './figures.ts';
 import { createProbeMetrics } from '../health/probeMetrics.ts';
+import { createVerificationMetrics } from '../health/verificationMetrics.ts';
 
 /** Rules are evaluated in turn, so a ledger that is still being read must not hold up the others. */
 const RULE_LEDGER_WAIT_MS = 1000;
@@ -78,6 +79,7 @@ export class NetworkApi implements SeenNetwork {
     const { round } = options;
     createBacklogMetrics(registry, store);
     createProbeMetrics(registry, store);
+    createVerificationMetrics(registry, store);
     const changes = new StoreChanges(store, live.batch, round);
     const { traceMetrics: how = {} } = options;
     const traceMetrics = how === 'off' ? null : new TraceMetrics(how, { store, changes, logger, registry });

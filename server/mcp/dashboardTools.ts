@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { dashboardPath } from '#trace/pagePaths.ts';
-import { getWhoDidWhat, listTiles } from '../dashboard/routes.ts';
+import { getReliance, getWhoDidWhat, listTiles } from '../dashboard/routes.ts';
 import { entriesInWords } from '../report/dashboardInWords.ts';
-import { checkedReliance } from '../report/readDashboard.ts';
 import { listWorthALook } from '../worthALook/routes.ts';
 import type { WorthALook } from '../worthALook/schemas.ts';
 import { CHANNEL, omit, paging, tool } from './tool.ts';
@@ -26,7 +25,7 @@ function entriesOf(list: WorthALook) {
 
 export const DASHBOARD_TOOLS = {
   get_dashboard: tool(
-    'What should a regulator know about a period? `worthALook` ranks weakened rules, new participants, matches of custom rules, patterns of payments and exceptions to what nearly always holds. An entry is a fact or a count, not a judgement, and an empty list is not a clearance: mention `gaps` and `caveat`. `reliance` says whether the record is complete and duly approved. `whoDidWhat` counts by organisation. `questions` answers the saved questions, and needs the right to see contents.',
+    'What should a regulator know about a period? `worthALook` ranks weakened rules, new participants, matches of custom rules, patterns of payments and exceptions to what nearly always holds. An entry is a fact or a count, not a judgement, and an empty list is not a clearance: mention `gaps` and `caveat`. `reliance` says whether the ledger is whole and unaltered, its transactions are duly signed and approved, and its copies agree. `whoDidWhat` counts by organisation. `questions` answers the saved questions, and needs the right to see contents.',
     {
       part: z.enum(PARTS).default('worthALook'),
       from: z.string().describe('Start, such as 2026-11-01T00:00:00Z'),
@@ -37,7 +36,7 @@ export const DASHBOARD_TOOLS = {
     async ({ part, limit, ...scope }, ask) => {
       const read = {
         worthALook: async () => entriesOf(await ask(listWorthALook, { ...scope, limit })),
-        reliance: () => checkedReliance(ask, scope),
+        reliance: () => ask(getReliance, scope),
         whoDidWhat: () => ask(getWhoDidWhat, scope),
         questions: () => ask(listTiles, scope),
       };

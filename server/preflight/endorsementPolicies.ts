@@ -5,7 +5,7 @@ import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import { applicationPolicy, policyReference } from '#fabric/policy/applicationPolicy.ts';
 import { PolicyError } from '#fabric/policy/policyError.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
-import { choosePolicies, type ChosenPolicy } from '#trace/record/policyChoice.ts';
+import { choosePolicies, type ChosenPolicy } from '#base/policyChoice.ts';
 import type { PolicyRule } from '#trace/record/recordedNetwork.ts';
 import { ruleText } from '#trace/topology/principals.ts';
 import type { Rules } from './evidence.ts';

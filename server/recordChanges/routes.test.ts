@@ -133,7 +133,7 @@ it('exports formulas as text, and an unknown earlier value as unknown', async ()
   expect(lines.slice(1)).toEqual([
     expect.stringMatching(/^k,note,,a,created,,,Org1MSP\/User1,/),
     expect.stringMatching(/^k,note,,'=1\+1,unknown,"before: earlier_version",,/),
-    expect.stringContaining('May be incomplete: Some blocks (1) were not collected'),
+    expect.stringContaining('May be incomplete: FTL has no intact copy of some blocks (1)'),
     expect.stringContaining('May be incomplete: Some writes (1) replaced a version'),
   ]);
 });

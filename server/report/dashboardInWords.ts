@@ -1,5 +1,6 @@
 import type { DashboardParts } from '#diagnosis/report/dashboardParts.ts';
 import { DASHBOARD_TEXTS } from '#diagnosis/report/dashboardTexts.ts';
+import { threeQuestions } from '#diagnosis/report/threeQuestions.ts';
 import { wordingOf } from '#diagnosis/report/wording.ts';
 import { formatDecimal, parseDecimal } from '#ledger/tables/decimal.ts';
 import { SOURCE_NAMES } from '#trace/entrySources.ts';
@@ -36,7 +37,7 @@ function relianceInWords({ verdict, answers }: Reliance, { language }: Reader): 
   return {
     answer: verdict.answer,
     verdict: words(verdict),
-    answers: answers.map(({ question, answer, facts }) => ({
+    answers: threeQuestions(answers).map(({ question, answer, facts }) => ({
       question: words(question),
       answer,
       // The report has room for few facts, so those that decide the answer come first.

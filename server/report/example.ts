@@ -57,12 +57,12 @@ export const REPORT_EXAMPLE: PeriodReport = {
   dashboard: {
     reliance: {
       answer: 'unknown',
-      verdict: 'In part. FTL found no fault, but can confirm only 3 of 4 points.',
+      verdict: 'In part. FTL can confirm only 2 of 3 points.',
       answers: [
         {
-          question: 'Is every signer known?',
+          question: 'Was every transaction signed and duly approved?',
           answer: 'yes',
-          facts: [{ message: '9,120 transactions name their signer and its organisation.', path: null }],
+          facts: [{ message: 'FTL checked 9,120 transactions itself.', path: null }],
         },
       ],
     },

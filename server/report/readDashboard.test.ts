@@ -123,7 +123,8 @@ test('quotes the note of a follow-up only on request', async () => {
 
 test('limits all four parts to the channel', async () => {
   const { dashboard } = await reportOf({ channel: 'other' });
-  expect(dashboard.reliance.answers[0]!.facts).toMatchObject([{ message: expect.stringMatching(/^1 transaction /) }]);
+  const facts = dashboard.reliance.answers.flatMap((answer) => answer.facts.map(({ message }) => message));
+  expect(new Set(facts.flatMap((message) => /^(\w+): /.exec(message)?.[1] ?? []))).toEqual(new Set(['other']));
   expect(dashboard.whoDidWhat.organizations.flatMap(({ functions }) => functions)).toMatchObject([{ count: 1 }]);
   expect(dashboard.questions).toEqual([]);
   expect(JSON.stringify(dashboard)).not.toMatch(/mychannel|order-/);

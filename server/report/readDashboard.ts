@@ -2,19 +2,15 @@ import { inIso } from '#diagnosis/report/period.ts';
 import { readTiles, type TilesContext } from '../dashboard/readTiles.ts';
 import { getReliance, getWhoDidWhat } from '../dashboard/routes.ts';
 import type { Reliance, Tiles, WhoDidWhat } from '../dashboard/schemas.ts';
-import { type Ask, askerFor } from '../http/ask.ts';
+import { askerFor } from '../http/ask.ts';
 import { given } from '../http/given.ts';
-import type { RequestContext } from '../http/operation.ts';
 import type { Principal } from '../http/principal.ts';
-import type { InputOf } from '../http/signature.ts';
 import type { WorthALookContext } from '../worthALook/readWorthALook.ts';
 import { listWorthALook } from '../worthALook/routes.ts';
 import type { WorthALook } from '../worthALook/schemas.ts';
 import type { ReportRequest } from './reportQuery.ts';
 
 const MAX_ENTRIES = 100;
-/** A network may commit faster than FTL checks. The answer then says that FTL is still checking. */
-const MAX_ROUNDS = 10;
 
 /** The four parts, as their operations answer. */
 export interface Dashboard {
@@ -26,7 +22,7 @@ export interface Dashboard {
 
 type Request = Pick<ReportRequest, 'period' | 'channel' | 'organization' | 'timeZone'> & { readonly isExport: boolean };
 
-/** Reads all that the dashboard's page shows, for a reader who cannot wait for the page to ask again. */
+/** Reads all that the dashboard's page shows. */
 export async function readDashboard(
   context: WorthALookContext & TilesContext,
   principal: Principal,
@@ -38,20 +34,11 @@ export async function readDashboard(
   const isWhole = organization === undefined;
   const hasTiles = isWhole && context.contents.isAllowed;
   return {
-    reliance: await checkedReliance(ask, scope),
+    reliance: await ask(getReliance, scope),
     worthALook: isWhole ? await ask(listWorthALook, { ...scope, limit: MAX_ENTRIES }) : null,
     whoDidWhat: ofOrganization(await ask(getWhoDidWhat, scope), organization),
     tiles: hasTiles ? await readTiles(context, principal, { ...scope, timeZone, isExport }) : null,
   };
-}
-
-/** Each request checks only some policies, so that other requests get their turn. */
-export async function checkedReliance(ask: Ask<RequestContext>, scope: InputOf<typeof getReliance>): Promise<Reliance> {
-  let reliance = await ask(getReliance, scope);
-  for (let round = 1; reliance.isChecking && round < MAX_ROUNDS; round++) {
-    reliance = await ask(getReliance, scope);
-  }
-  return reliance;
 }
 
 const ofOrganization = (all: WhoDidWhat, organization: string | undefined): WhoDidWhat =>

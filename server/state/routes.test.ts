@@ -82,7 +82,7 @@ it('shows the valid writes up to a time, and exports formulas as text and a gap 
   expect(await csvOf(server, 'chaincode=basic')).toEqual([
     'key,Owner,link,last.block,last.time,last.creator,last.txId',
     expect.stringMatching(/^car,'=1\+1,-5,1,/),
-    expect.stringContaining('May be incomplete: Some blocks (1) were not collected'),
+    expect.stringContaining('May be incomplete: FTL has no intact copy of some blocks (1)'),
   ]);
   expect(await stateOf(server, `chaincode=basic&time=${at(2500)}`)).toMatchObject({
     items: [{ fields: { Owner: '=1+1' } }, { key: 'van' }],

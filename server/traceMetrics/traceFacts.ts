@@ -29,7 +29,8 @@ export function factsOf({ code, state, findings }: TraceSummary): number {
 }
 
 export function findingBit(code: TraceSummary['findings'][number]['code']): number {
-  return FIRST_FINDING << FINDING_CODES.indexOf(code);
+  // All 32 bits are in use.
+  return (FIRST_FINDING << FINDING_CODES.indexOf(code)) >>> 0;
 }
 
 /** The most severe finding of each code. */

@@ -18,7 +18,7 @@ interface KnownVersion {
  * - `absent`: the transaction read the key, and the key did not exist.
  * - `read`: the transaction read the known version.
  * - `assumed`: it must be the known version, because the index lacks no write since then.
- * - `unknown`: a missing transaction may have written the key in between.
+ * - `unknown`: a missing transaction may have written the key in between, or the read contradicts the ledger.
  */
 export function earlierValue(
   index: { readonly db: Database; readonly chaincode: string },
@@ -26,7 +26,11 @@ export function earlierValue(
   { place, read }: Write,
   known: KnownVersion,
 ): 'absent' | 'read' | 'assumed' | 'unknown' {
-  // Validation guarantees that the version that a valid transaction read was the last one.
+  // The endorsers did not have a value that no block deletes. Verification reports that, and nobody knows which value the write replaced.
+  if (read === 0 && known.value !== null && isComplete(index, completeness, known.place, place)) {
+    return 'unknown';
+  }
+  // Otherwise the version that a valid transaction read was the last one.
   if (read === 0 || read === known.place) {
     return read === 0 ? 'absent' : 'read';
   }

@@ -1,5 +1,6 @@
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { FtlFields, StoredRecord, TraceRecord } from '#trace/record/record.ts';
+import { withoutOrigin } from '#trace/verification/shownVerification.ts';
 
 // Removes from a transaction's raw records what an account that is limited to some organisations may not see.
 
@@ -51,7 +52,7 @@ export function withoutContents({ id, record }: StoredRecord, txId: string): Sto
 /** Filters a record of the viewer's own transaction, because records of its block also concern other transactions. */
 export function withoutOthers(stored: StoredRecord, txId: string): StoredRecord {
   const { id, record } = stored;
-  const { tx_id: own, tx_id_prefix: prefix, txs, tx_count: _count, ...ftl } = record.ftl;
+  const { tx_id: own, tx_id_prefix: prefix, txs, tx_count: _count, faults, ...ftl } = record.ftl;
   if (own !== undefined || prefix !== undefined) {
     return stored;
   }
@@ -59,7 +60,13 @@ export function withoutOthers(stored: StoredRecord, txId: string): StoredRecord 
     id,
     record: {
       ...headOf(record),
-      ftl: { ...ftl, ...(txs !== undefined && { txs: txs.filter((tx) => tx.id === txId) }) },
+      ftl: {
+        ...ftl,
+        ...(txs !== undefined && { txs: txs.filter((tx) => tx.id === txId) }),
+        ...(faults !== undefined && {
+          faults: faults.filter(({ tx }) => (tx?.id ?? txId) === txId).map(withoutOrigin),
+        }),
+      },
     },
   };
 }

@@ -15,6 +15,10 @@ import { HIDDEN_TEXT } from './hideText.ts';
 // Removes from a trace what a limited account may not see. A view describes the organisations and channels to which it is limited.
 
 const TEXTS = defineTexts('hideTrace', {
+  sourceHidden: [
+    'Only an account without limits sees the source and the details.',
+    '只有不受限制的账户才能看到来源和详情。',
+  ],
   detailsHidden: [
     'The details are hidden, because they concern another organisation.',
     '详情涉及其他组织，因此已隐藏。',
@@ -45,11 +49,14 @@ export function traceSeenBy(view: View, trace: Trace): Trace | null {
   return withoutOthersProblems(view, isWhole ? whole : withoutContents(view, confirmed));
 }
 
-/** Hides the details of findings about missing or altered records of other organisations' nodes. */
+/** Hides the details of findings about missing or altered records of other organisations' nodes, and the sources of blocks. */
 function withoutOthersProblems(view: View, trace: Trace): Trace {
   const isOthers = (id: string) => !isOwn(view, mspIdOf(id));
   const findings = trace.findings.map((finding): Finding => {
     const isAboutRecords = finding.code === 'records_missing' || finding.code === 'records_altered';
+    if (finding.code === 'verification_failed' || finding.code === 'block_signature_invalid') {
+      return withMessage({ ...finding, text: paragraph(TITLES[finding.code](), TEXTS.sourceHidden()) });
+    }
     return isAboutRecords && finding.identities?.some(isOthers) === true ? withoutDetails(finding) : finding;
   });
   return withFindings(trace, findings);

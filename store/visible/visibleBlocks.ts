@@ -1,3 +1,4 @@
+import { withoutOrigin } from '#trace/verification/shownVerification.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { writeCursor } from '../core/cursor.ts';
 import { compareTerms } from '../core/compareTerms.ts';
@@ -68,10 +69,15 @@ export class VisibleBlocks {
       return null;
     }
     const [shown] = await this.#shown([block]);
+    const faults = block.faults
+      ?.filter(({ tx }) => tx === undefined || shown?.txs.some(({ id }) => id === tx.id))
+      .map(withoutOrigin);
+    const { faults: _faults, ...whole } = shown ?? block;
+    const seen = { ...whole, ...(faults !== undefined && faults.length > 0 && { faults }) };
     // Hide the peers' outcome counts, because they include the transactions of other organisations.
     return shown?.hidden === undefined
-      ? block
-      : { ...shown, commits: shown.commits.map((commit) => Object.assign({}, commit, { outcomes: null })) };
+      ? seen
+      : { ...seen, commits: shown.commits.map((commit) => Object.assign({}, commit, { outcomes: null })) };
   }
 
   #shown<T extends BlockOverview>(blocks: readonly T[]): Promise<T[]> {

@@ -31,6 +31,8 @@ import type { Lag } from '#trace/lagSchema.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
 import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
+import { type ChannelVerification, readVerification } from '#trace/checkpoints/verificationMarks.ts';
+import { verificationSeenBy } from '#trace/verification/shownVerification.ts';
 import type {
   Activity,
   LoggedPeriod,
@@ -379,6 +381,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
 
   completeness(): Promise<Completeness | null> {
     return readCompleteness(this.#store, this.visibility);
+  }
+
+  async verification(): Promise<ChannelVerification[]> {
+    return verificationSeenBy(this.visibility, await readVerification(this.#store));
   }
 
   async lag(): Promise<Lag | null> {

@@ -39,9 +39,9 @@ test('shows an old ledger under Audit without a chosen period, with counts that 
   await page.clock.setFixedTime('2029-06-01T12:00:00Z');
   await page.goto(`${ftl.url}/blocks`);
   await link(page, 'Audit').click();
-  await page.getByText('FTL found no fault, but can confirm only 2 of 4 points').waitFor();
+  await page.getByText('Yes for this copy: it is whole and duly approved').waitFor();
   const answers = await page.locator('.reliance-answer').allInnerTexts();
-  expect(answers).toEqual(['✔ Yes', '✔ Yes', '? Cannot tell', '✘ No']);
+  expect(answers).toEqual(['✔ Yes', '✔ Yes', '? Cannot tell']);
   expect((await drawnGraph(page)).boxes).toEqual(
     expect.arrayContaining(['BankAMSP: signed', 'CentralBankMSP: approved']),
   );

@@ -211,7 +211,7 @@ test('regulator 9: takes away a report, and evidence that verifies', async () =>
 test('regulator 1: finds the irregular inspections', async () => {
   const step = regulator[1]!;
   await step.open('Audit → Dashboard');
-  await shows(region('Can I rely on the record?'), 'Is every signer known?');
+  await shows(region('Can I rely on the record?'), 'Is the ledger whole and unaltered?');
   expectWording(step.term('Cannot tell'));
 
   const list = region(step.term('Worth a look'));

@@ -6,7 +6,7 @@ import { createCouchIndex, findInCouch } from '#node/ledger/state/couch/couchQue
 import { encodeDocument } from '#node/ledger/state/couch/documents.ts';
 import { PeerQueries } from '#node/ledger/state/mango/peerQueries.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
-import { sortedKeys } from '#node/ledger/state/keyOrder.ts';
+import { sortedKeys } from '#fabric/state/keyOrder.ts';
 import type { RichQueries } from '#node/ledger/state/richQueries.ts';
 import { indexFieldsOf, indexFile, queryShape } from '#trace/record/queryShape.ts';
 import { couchSettings } from '../kit/couchdb/testSettings.ts';

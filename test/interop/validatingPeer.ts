@@ -5,7 +5,7 @@ import { connect } from '#fabric/grpc/grpcClient.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { SNAPSHOT_FILES } from '#node/ledger/snapshots/snapshotMetadata.ts';
 import { readStateRecords } from '#node/ledger/snapshots/stateRecords.ts';
-import type { VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
 import { deliveringOrderer } from '../kit/orderer/deliveringOrderer.ts';
 import { MemoryChain } from '../kit/orderer/memoryChain.ts';
 import type { InteropNetwork } from './interopNetwork.ts';

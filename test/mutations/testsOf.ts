@@ -17,6 +17,8 @@ const TESTS_ELSEWHERE: Readonly<Record<string, readonly string[]>> = {
   'fabric/validation': ['test/unit/commit', 'node/commit/', 'fabric/policy/'],
   'fabric/definitions': ['test/unit/commit', 'test/unit/endorser/', 'node/lifecycle/', 'node/peer/'],
   'node/ledger/mvcc': ['test/unit/commit', 'node/commit/'],
+  'fabric/verification': ['test/unit/verification/', 'collector/verification/'],
+  'collector/verification': ['test/unit/verification/'],
   'fabric/policy': ['test/unit/commit', 'node/commit/', 'fabric/validation/'],
   'fabric/msp': ['test/unit/commit', 'test/unit/endorser/', 'fabric/policy/'],
   'node/orderer': ['test/unit/operations/'],

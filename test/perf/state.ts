@@ -4,13 +4,14 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ClassicLevel } from 'classic-level';
 import { testBlock } from '#test/kit/blocks/unsignedBlock.ts';
-import { validateAndPrepare } from '#node/ledger/mvcc/validateAndPrepare.ts';
+import { validateAndPrepare } from '#fabric/validation/mvcc/validateAndPrepare.ts';
 import { encodeReadWriteSet } from '#node/ledger/simulator/readWriteSetCodec.ts';
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
-import type { StateDatabase, StateKey } from '#node/ledger/state/stateDatabase.ts';
-import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
-import { commitHash } from '#node/ledger/state/updateBytes.ts';
+import type { StateKey } from '#fabric/state/stateReader.ts';
+import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
+import { commitHash } from '#fabric/state/updateBytes.ts';
 
 /**
  * Measures the world state alone, in both state databases: writing keys in blocks (with versions and savepoint), reading a block's versions

@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { createBacklogMetrics } from '#server/health/backlogMetrics.ts';
 import { createProbeMetrics } from '#server/health/probeMetrics.ts';
+import { createVerificationMetrics } from '#server/health/verificationMetrics.ts';
 import { createIncidentGauge } from '#server/monitoring/alerts/incidentMetric.ts';
 import { createTraceGauges } from '#server/traceMetrics/metrics.ts';
 import { PANELS } from '#test/kit/monitoring/dashboards.ts';
@@ -33,6 +34,7 @@ const SHARED = (() => {
   createTraceGauges(registry, unused);
   createIncidentGauge(registry, unused);
   createProbeMetrics(registry, unused);
+  createVerificationMetrics(registry, unused);
   createBacklogMetrics(registry, unused);
   return registry.getMetricsAsArray().flatMap(({ name }) => (name.startsWith('ftl_server_') ? [] : name));
 })();

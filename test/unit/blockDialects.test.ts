@@ -18,7 +18,8 @@ import { encodeRecord } from '#fabric/blockFiles/blockRecord.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { changedBlock, changedHeader, ordererCopy, realBlock } from '#test/kit/blocks/changedBlock.ts';
 import { rehashed, rehashedChain, withParts } from '#test/kit/blocks/rehashedBlocks.ts';
-import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
+import { openStore } from '#store/openStore.ts';
+import { readVerification } from '#trace/checkpoints/verificationMarks.ts';
 import { codesOf, EvidenceFiles } from '#test/kit/evidence/changedEvidence.ts';
 import { evidenceOfBlocks } from '#test/kit/evidence/recordedEvidence.ts';
 import { importBlocks } from '#app/cli/ledger/importBlocks.ts';
@@ -53,13 +54,24 @@ function ledgerOf(blocks: readonly Uint8Array[]): string {
 }
 
 async function imported(blocks: readonly Uint8Array[]) {
-  const store = new MemoryRecords();
+  const store = await openStore('sqlite::memory:');
   const { errors, blockReports } = await importAll(
     { paths: [ledgerOf(blocks)] },
     { store, registry: new Registry(), logger: pino({ level: 'silent' }) },
   );
-  const records = [...store.records.values()].map(({ record }) => record.ftl);
-  const states = records.flatMap(({ signatures }) => signatures?.state ?? []);
+  const records = (await store.exportRecords(null)).records.map(({ record }) => record.ftl);
+  const runs = (await readVerification(store)).flatMap((found) => found.runs);
+  await store.close();
+  const headers = records
+    .filter(({ point }) => point === 'block.header')
+    .toSorted((a, b) => a.block!.number - b.block!.number);
+  const states = headers.map(({ block }) => {
+    const { number, hash: own } = block!;
+    if (records.some((one) => one.faults?.[0]?.kind === 'signatures' && one.block?.hash === own)) {
+      return 'invalid';
+    }
+    return number > 0 && runs.some(({ first, last }) => first <= number && number <= last) ? 'verified' : 'not_checked';
+  });
   return { errors: errors.map(({ code }) => code), blockReports, records, states };
 }
 
@@ -231,14 +243,14 @@ describe.each(['sm3', 'fabric_x'] as const)('a block with the hash of %s in a ch
   });
 });
 
-it('checks the signatures of a block with the type and status of Fabric-X in a chain of Fabric', () => {
+it('checks the signatures of a block with the type and status of Fabric-X in a chain of Fabric', async () => {
   const source = new BlockSource();
   source.decode(FABRIC[0]!);
   const forged = changedBlock(FABRIC[1]!, {
     data: (data) => data.map((one) => changedHeader(one, (header) => header.setType(common.HeaderType.MESSAGE))),
     metadata: (metadata) => metadata.with(2, Uint8Array.of(1)),
   });
-  expect(source.decode(forged)[0]?.record.ftl.signatures?.state).toBe('invalid');
+  expect((await imported([FABRIC[0]!, forged])).states).toEqual(['not_checked', 'invalid']);
   expect(() => source.decode(asJson(FABRIC_X[1]!))).toThrow('does not match');
 });
 

@@ -7,7 +7,7 @@ import { commitRecord } from '#node/commit/commitRecord.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import { BlockPipeline } from '#node/commit/blockPipeline.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
-import { hashedNamespace, privateNamespace } from '#node/ledger/state/namespaces.ts';
+import { hashedNamespace, privateNamespace } from '#fabric/state/namespaces.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { privateWrites } from '../kit/peer/privateWrites.ts';
 import { commitAll, received, recordedChain, stateOf, testLedger } from './commitBlocks.ts';

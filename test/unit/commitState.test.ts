@@ -6,7 +6,7 @@ import { decodeConfigEnvelope, encodeConfigEnvelope, encodeConfigUpdate } from '
 import { configUpdateEnvelope, signConfigUpdate } from '#fabric/client/signConfigUpdate.ts';
 import { policyReference } from '#fabric/policy/applicationPolicy.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
-import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { definitionWrites, signedEnvelope } from '../kit/blocks/signedBlocks.ts';
 import { signaturePolicyBytes } from '../kit/channel/signedChannel.ts';
 import {

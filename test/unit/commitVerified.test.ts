@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { verifyLedger } from '#node/commit/verifyLedger.ts';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
-import { isPrivateNamespace } from '#node/ledger/state/namespaces.ts';
-import type { VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
+import { isPrivateNamespace } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
 import { openExpiryChain } from './expiryChain.ts';
 
 let folder: string;

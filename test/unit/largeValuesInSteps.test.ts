@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { TURN_WORK } from '#base/inTurns.ts';
 import { atOnce } from '#base/steps.ts';
+import { BlockView } from '#fabric/protos/blockView.ts';
 import { BlockSource } from '#collector/blocks/blockSource.ts';
 import { termSteps } from '#store/elasticsearch/contents/contentsSearch.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
@@ -18,7 +19,7 @@ const LARGE: BatchCall = {
 
 function read(calls: readonly BatchCall[], masks: readonly string[] = []) {
   const [, block] = batchBlocks([calls]);
-  return new BlockSource({ contents: { chaincodes: [BATCH_CHAINCODE], masks } }).read(block!);
+  return new BlockSource({ contents: { chaincodes: [BATCH_CHAINCODE], masks } }).read(BlockView.fromBytes(block!));
 }
 
 const contentsIn = (records: Awaited<ReturnType<typeof read>>) =>

@@ -8,7 +8,7 @@ import { MINUTE_MS } from '#base/timeUnits.ts';
 import { BlockPipeline } from '#node/commit/blockPipeline.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import type { CheckpointResult } from '#node/ledger/state/checkpointSchedule.ts';
-import { privateNamespace } from '#node/ledger/state/namespaces.ts';
+import { privateNamespace } from '#fabric/state/namespaces.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { VirtualClock } from '../kit/gossip/virtualClock.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';

@@ -94,7 +94,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     reported: evidence.reported,
     codeWitnesses: witnesses.codeWitnesses,
     hashWitnesses: block.witnesses.hashes,
-    unsignedBlocks: block.witnesses.unsigned,
+    blockFaults: block.witnesses.faults,
     denials: witnesses.denials,
     reasons: witnesses.reasons,
     conflicts: witnesses.conflicts,

@@ -1,3 +1,4 @@
+import type { BlockFault } from '../record/blockFault.ts';
 import type { StreamBreak } from '../topology/streamBreaks.ts';
 import type { ReadConflict, ResultDifference, UncheckedReason } from '../record/record.ts';
 import type { BlockSummary } from '../block.ts';
@@ -42,8 +43,8 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly reported?: readonly ReportedCall[];
   readonly codeWitnesses: readonly CodeWitness[];
   readonly hashWitnesses: readonly HashWitness[];
-  /** Collected copies of the block whose signatures are invalid. */
-  readonly unsignedBlocks: readonly { readonly reason: string; readonly record: string }[];
+  /** What verification found in the copies of its block, also about other transactions. */
+  readonly blockFaults: readonly { readonly number: number; readonly fault: BlockFault; readonly record: string }[];
   /** Nodes that deny that the block contains the transaction. */
   readonly denials: readonly Denial[];
   readonly reasons: readonly Reason[];

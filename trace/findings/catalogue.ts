@@ -2,7 +2,7 @@ import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
 import type { BareFinding, TraceSummary } from '../trace.ts';
 import { paragraph } from '../texts/templates.ts';
 import { ambiguousTxId } from './ambiguousTxId.ts';
-import { blockSignatureInvalid } from './blockSignatureInvalid.ts';
+import { blockSignatureInvalid, verificationFailed } from './blockFaults.ts';
 import { blockHashDiverges } from './blockHashDiverges.ts';
 import { callUnanswered } from './callUnanswered.ts';
 import { clockSkew } from './clockSkew.ts';
@@ -62,6 +62,7 @@ export const RULES = {
   unindexed_query: unindexedQuery,
   call_unanswered: callUnanswered,
   rejected_by_gateway: rejectedByGateway,
+  verification_failed: verificationFailed,
 } as const satisfies Record<FindingCode, FindingRule>;
 
 const ALL = FINDING_CODES.map((code) => ({ code, rule: RULES[code] }));

@@ -28,5 +28,6 @@ export const FINDING_CODES = [
   'unindexed_query',
   'call_unanswered',
   'rejected_by_gateway',
+  'verification_failed',
 ] as const;
 export type FindingCode = (typeof FINDING_CODES)[number];

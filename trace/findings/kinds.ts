@@ -236,4 +236,12 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
       '网关节点在调用排序节点之前就对客户端的 Submit 调用返回了错误，例如客户端不满足 ACL `gateway/Submit`。Go 节点的日志不会指明此类调用属于哪笔交易。FTL 根据同一连接上的背书来推断，并会加以说明。如果有多笔交易都符合，则只统计该调用。',
     ],
   },
+  verification_failed: {
+    severity: 'critical',
+    title: ['The ledger fails verification', '账本未通过验证'],
+    explanation: [
+      'FTL validated a copy of the transaction’s block as a peer does, and it does not hold. The copy was altered or damaged, or a peer accepted what the rules forbid. Keep the copy as evidence, and compare the block with those of other organisations’ peers.',
+      'FTL 像节点一样验证了这笔交易所在区块的一份副本，结果不成立。该副本已被更改或损坏，或者某个节点接受了规则不允许的内容。请将该副本保留为证据，并将该区块与其他组织节点的区块进行比较。',
+    ],
+  },
 };

@@ -3,7 +3,7 @@ import type { Position } from '../keys/keyHistory.ts';
 import { type KeyPolicy, NO_KEY_POLICY, NOT_LOOKED_UP, type PolicyGap } from '../keys/keyPolicy.ts';
 import { isSameKey, type KeyInChannel } from '../keys/keySet.ts';
 import { DEFINITIONS, hasFullList, recordedKeys } from '../keys/recordedKeys.ts';
-import { choosePolicies } from '../record/policyChoice.ts';
+import { choosePolicies } from '#base/policyChoice.ts';
 import type { ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
 import type { BareAppliedPolicy } from '../trace.ts';
 import { configInForce, definitionInForce, type PolicyQuestion } from './definitionInForce.ts';

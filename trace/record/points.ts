@@ -179,6 +179,12 @@ export const POINTS = {
     meaning:
       'Content of a block: hashes, signers, and `txs` with IDs, types and validation codes. With BFT, `consensus` has its view and the leader that proposed it.',
   },
+  'block.fault': {
+    scope: 'block',
+    writtenBy: 'block source',
+    hop: '(none)',
+    meaning: 'A copy of the block failed FTL’s verification. `faults` says where it came from, and what differs.',
+  },
   'block.tx': {
     scope: 'tx',
     writtenBy: 'block source',

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
+import { BlockFault } from './blockFault.ts';
 import { ClientCall } from './clientCall.ts';
 import { ContainerEvent } from './containerEvent.ts';
 import { RecordedContents } from './contents.ts';
@@ -258,8 +259,10 @@ export const FtlFields = z.looseObject({
   zone: z.string().optional(),
   /** Orderers that signed a block. If only the number of a BFT consenter is known, it is in `consenter`. */
   signers: z.array(PartialIdentity).optional(),
-  /** For `block.header`: the result of checking the orderers' signatures. */
+  /** For `block.header`: the result of checking the orderers' signatures, in releases up to 0.5.0. Later ones set it only for SM3. */
   signatures: BlockSignatures.optional(),
+  /** For `block.fault`: the checks that a copy of the block failed. */
+  faults: z.array(BlockFault).optional(),
   /** For `block.header`: the last configuration block up to this block. Absent if that is block 0, and in releases before 0.3.0. */
   last_config: BlockNumber.optional(),
   /** For `block.header`: the size of the block's transactions, without its header and metadata. */

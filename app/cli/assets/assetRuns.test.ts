@@ -107,10 +107,10 @@ it.each(['transfers app', 'holders app', 'statement app ben', 'follow app ben'])
   async (line) => {
     const { stdout, stderr } = await run(line);
     expect(stdout).toContain(String.raw`"=1+1\x1b[2J"`);
-    expect(stderr).toContain('Incomplete: Some blocks (1)');
+    expect(stderr).toContain('Incomplete: FTL has no intact copy of some blocks (1)');
     const csv = (await run(`${line} --csv`)).stdout;
     expect(csv).toContain(",'=1+1\uFFFD[2J,");
-    expect(csv).toContain('\r\n"Incomplete: Some blocks (1)');
+    expect(csv).toContain('\r\n"Incomplete: FTL has no intact copy of some blocks (1)');
   },
 );
 

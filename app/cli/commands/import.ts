@@ -54,6 +54,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
       const { drawStatus, outputDrawing } = await import('../status/incidentDrawing.ts');
       const { findRecreation } = await import('#app/recreation/findRecreation.ts');
       const { cleanLedgerIndexes, ledgerPlace } = await import('#app/store/ledgerOptions.ts');
+      const { verifierPath } = await import('#app/store/verifierPath.ts');
       const store = await openConfiguredStore(options).catch((error: unknown) => {
         const cannotWrite = ['disk_full', 'io'].includes(codeOf(error) ?? '');
         throw cannotWrite ? storeFailure('Nothing was imported', error) : error;
@@ -67,6 +68,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
           paths: files,
           ...commonCollectorOptions(options),
           history: historyOptions(options.since),
+          verification: { path: verifierPath(options, true) },
           signal: abort.signal,
           logLevel: options.logLevel,
           quiet: command.opts().quiet === true,
@@ -115,6 +117,8 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         const sources = command.opts().verbose === true ? sourceDetails(result) : sourceTable(result, terminalWidth());
         process.stdout.write(sources);
         reportUnread(result);
+        const { failedChecks } = await import('../imports/failedChecks.ts');
+        process.stdout.write(await failedChecks(store));
         if (status !== null) {
           process.stdout.write(`\n${drawStatus(status, outputDrawing())}`);
         }

@@ -1,8 +1,9 @@
 import { decodeToJson } from '#fabric/channel/json/protolator.ts';
 import { keyHistory } from '#node/ledger/history/keyHistory.ts';
 import { LedgerError } from '#node/ledger/ledgerError.ts';
-import { CONFIG_KEY, CONFIG_NAMESPACE } from '#node/ledger/state/namespaces.ts';
-import type { StateDatabase, VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
+import { CONFIG_KEY, CONFIG_NAMESPACE } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { timestampIso } from '#fabric/protos/timestamp.ts';
 import { describeBlock, describeTransaction, textOrBase64, versionOf } from './describeBlock.ts';

@@ -3,7 +3,7 @@ import { hex } from '#base/bytes.ts';
 import { codeOf } from '../../errors.ts';
 import { FileLedger } from '../../history/fileLedger.ts';
 import type { LedgerAccess } from './ledgerAccess.ts';
-import type { LedgerIntake, LedgerPosition } from './ledgerIntake.ts';
+import type { LedgerIntake, LedgerName, LedgerPosition } from './ledgerIntake.ts';
 
 /** Ledger files are numbered with six digits. */
 const MAX_FILES = 1_000_000;
@@ -14,16 +14,14 @@ export class ChannelFiles {
   firstFile = 0;
   exists = false;
   hasExisted = false;
-  readonly #channel: string;
-  readonly #key: string;
+  readonly #name: LedgerName;
   readonly #intake: LedgerIntake;
   /** The last file that was read to its end, with its size and time before that read. */
   #read = '';
   #openedWith: LedgerAccess | undefined;
 
-  constructor(channel: string, key: string, intake: LedgerIntake) {
-    this.#channel = channel;
-    this.#key = key;
+  constructor(name: LedgerName, intake: LedgerIntake) {
+    this.#name = name;
     this.#intake = intake;
   }
 
@@ -32,7 +30,7 @@ export class ChannelFiles {
     if (this.#openedWith !== access) {
       await this.#openLedger(access, signal);
     }
-    let last = this.#intake.positionOf(this.#key);
+    let last = this.#intake.positionOf(this.#name.key);
     let file = last?.file ?? this.firstFile;
     let passed = 0;
     for (;;) {
@@ -65,8 +63,9 @@ export class ChannelFiles {
     }
     const length = await bisect(Math.ceil(beyond / 2), beyond - 1, isMissing);
     const paths = Array.from({ length }, (_, index) => this.#pathOf(firstFile + index));
-    const ledger = await FileLedger.open(this.#key, paths, (path, from) => access.blocks(path, from));
+    const ledger = await FileLedger.open(this.#name.key, paths, (path, from) => access.blocks(path, from));
     if (ledger !== null) {
+      ledger.copy = this.#name.copy;
       await this.#intake.open(ledger, firstFile, signal);
     }
     this.#openedWith = length > 0 ? access : undefined;
@@ -84,7 +83,7 @@ export class ChannelFiles {
       for await (const place of access.blocks(this.#pathOf(file), last?.offset ?? 0)) {
         signal.throwIfAborted();
         if (isSame) {
-          await this.#intake.take(this.#key, file, place);
+          await this.#intake.take(this.#name, file, place);
         } else if (hex(place.block.hash) !== last?.hash) {
           break;
         }
@@ -100,6 +99,6 @@ export class ChannelFiles {
   }
 
   #pathOf(file: number): string {
-    return `${this.#channel}/blockfile_${String(file).padStart(6, '0')}`;
+    return `${this.#name.channel}/blockfile_${String(file).padStart(6, '0')}`;
   }
 }

@@ -30,6 +30,13 @@ const LedgerPosition = z.object({
 });
 export type LedgerPosition = z.infer<typeof LedgerPosition>;
 
+/** A channel of a peer. `key` names its read position, and `copy` is the peer's name. */
+export interface LedgerName {
+  readonly key: string;
+  readonly copy: string;
+  readonly channel: string;
+}
+
 const MAX_REMEMBERED = 20_000;
 
 /** Receives the blocks of all peers' ledgers. Equal copies are decoded once, and a copy that differs is evidence. */
@@ -78,8 +85,9 @@ export class LedgerIntake {
     }
   }
 
-  async take(key: string, file: number, place: LedgerBlock): Promise<void> {
+  async take({ key, copy, channel }: LedgerName, file: number, place: LedgerBlock): Promise<void> {
     const { block, offset } = place;
+    this.#context.verification?.offer({ copy, channel, block, taking: 'collected' });
     const [last, { number }, blockHash] = [this.#last(key), block, hex(block.hash)];
     const root = last?.number === number - 1 ? last.root : blockHash;
     const stored = last?.root === root ? (last.backfill ?? (this.#lacksContents(last) ? last.number : -1)) : -1;
@@ -106,7 +114,7 @@ export class LedgerIntake {
       return [];
     }
     this.#seen.set(content, true);
-    const result = await resultOf(place, isStored ? this.#onlyContents : blocks);
+    const result = await resultOf({ block }, isStored ? this.#onlyContents : blocks);
     if ('failure' in result) {
       deadLetters.add({ origin: { file: key, offset }, ...result.failure, line: '' });
       return [];

@@ -115,6 +115,14 @@ export class PeerFiles {
   #channel(name: string): ChannelFiles {
     const { host, node } = this.#peer;
     const key = LEDGER_KEY_PREFIX + [this.#context.platform.name, host.container.workload, node.name, name].join(' ');
-    return getOrMake(this.#channels, name, () => new ChannelFiles(name, key, this.#intake));
+    return getOrMake(
+      this.#channels,
+      name,
+      () =>
+        new ChannelFiles(
+          { key, channel: name, copy: `${node.name} (${host.container.workload})`.replace(` (${node.name})`, '') },
+          this.#intake,
+        ),
+    );
   }
 }

@@ -58,6 +58,23 @@ tests:
           - { labels: '{network="food", channel="mychannel"}', value: 1 }
           - { labels: '{network="trade", channel="mychannel"}', value: 1 }
 
+  - name: FtlVerificationFailed
+    interval: 1m
+    input_series:
+      - { series: 'ftl_verification_faults{job="ftl",instance="ftl:3850",channel="mychannel"}', values: '0x9 2x120' }
+      - { series: 'ftl_verification_faults{job="ftl",instance="ftl:3850",channel="sound"}', values: '0x130' }
+    promql_expr_test:
+      - expr: 'count by (channel) (ALERTS{alertname="FtlVerificationFailed", alertstate="firing"})'
+        eval_time: 9m
+        exp_samples: []
+      - expr: 'count by (channel) (ALERTS{alertname="FtlVerificationFailed", alertstate="firing"})'
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{channel="mychannel"}', value: 1 }
+      - expr: 'count by (channel) (ALERTS{alertname="FtlVerificationFailed", alertstate="firing"})'
+        eval_time: 80m
+        exp_samples: []
+
   - name: FtlRecordsAltered
     interval: 1m
     input_series:

@@ -1055,6 +1055,45 @@ groups:
           description_zh: 账本已分叉或被篡改。请保全证据：不要做任何更改，并复制 FTL 所列节点的账本。然后比较这些账本，从 FTL 指出的区块开始。
           runbook_url: http://localhost:3850/runbooks/FtlLedgersDiverge
         isPaused: false
+      - uid: ccad0adc9db92502
+        title: FtlVerificationFailed
+        condition: B
+        data:
+          - refId: A
+            relativeTimeRange:
+              from: 600
+              to: 0
+            datasourceUid: ftl-prometheus
+            model:
+              refId: A
+              expr: |-
+                max without (instance, pod) (
+                  increase(ftl_verification_faults[1h]) > 0
+                    or
+                  ftl_verification_faults > 0 and on (instance) abs(time() - process_start_time_seconds) < 3600
+                    or
+                  ftl_verification_faults > 0 unless ftl_verification_faults offset 1h
+                )
+              instant: true
+              range: false
+          - refId: B
+            datasourceUid: __expr__
+            model:
+              refId: B
+              type: math
+              expression: is_number($A)
+        noDataState: OK
+        execErrState: Error
+        for: 0s
+        labels:
+          severity: critical
+        annotations:
+          summary: The ledger of {{ (index $labels "channel") }}{{ with (index $labels "network") }} of network {{ . }}{{ end }} fails verification
+          summary_zh: '{{ with (index $labels "network") }}网络 {{ . }} 的{{ end }}通道 {{ (index $labels "channel") }} 的账本未通过验证'
+          description: A block was altered, or a peer accepted what the rules forbid. The dashboard names the block, its source and what differs. Preserve that copy of the ledger, and compare it with those of other organisations.
+          description_zh: 某个区块被更改，或某个节点接受了规则不允许的内容。监管看板会指出该区块、其来源和差异。请保全这份账本副本，并将其与其他组织的副本进行比较。
+          runbook_url: http://localhost:3850/runbooks/FtlVerificationFailed
+        isPaused: false
       - uid: e70df2d9c20f09bc
         title: FtlRecordsAltered
         condition: B

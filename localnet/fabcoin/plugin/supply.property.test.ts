@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Height } from '#node/ledger/state/height.ts';
+import type { Height } from '#fabric/state/height.ts';
 import { BANKS, coinLedger, type Draft, draftOf, envelopeOf, FABCOIN } from '#test/kit/fabcoin/coinLedger.ts';
 import { org2, stranger } from '#test/unit/commitNetwork.ts';
 import { type Coin, coinKey, decodeRequest, encodeCoin, Refusal } from '../chaincode/rules.ts';

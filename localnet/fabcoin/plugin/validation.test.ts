@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Height } from '#node/ledger/state/height.ts';
+import type { Height } from '#fabric/state/height.ts';
 import { BANKS, type CoinLedger, coinLedger, type Draft, draftOf, envelopeOf } from '#test/kit/fabcoin/coinLedger.ts';
 import { signaturePolicyBytes } from '#test/kit/channel/signedChannel.ts';
 import { codesOf, org1, org2, stranger } from '#test/unit/commitNetwork.ts';

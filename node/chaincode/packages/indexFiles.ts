@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { compareKeys } from '#node/ledger/state/keyOrder.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
 import { exists } from '../launch/buildFolder.ts';
 import { parsePackage } from './chaincodePackage.ts';
 import { readTar } from './tarArchive.ts';

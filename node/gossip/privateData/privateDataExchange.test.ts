@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Registry } from 'prom-client';
 import type { Signer } from '#fabric/crypto/sign.ts';
-import { privateNamespace } from '#node/ledger/state/namespaces.ts';
+import { privateNamespace } from '#fabric/state/namespaces.ts';
 import type { JoinedChannel } from '#node/peer/joinedChannel.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { BlockMaker } from '#test/kit/blocks/signedBlocks.ts';

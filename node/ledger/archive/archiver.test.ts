@@ -16,7 +16,7 @@ import { openGoLedger } from '#fabric/blockFiles/goLedger.ts';
 import { keyHistory } from '../history/keyHistory.ts';
 import { PeerLedger, type PeerLedgerOptions } from '../peerLedger.ts';
 import { snapshotFolder } from '../snapshots/exportSnapshot.ts';
-import { hashedNamespace } from '../state/namespaces.ts';
+import { hashedNamespace } from '#fabric/state/namespaces.ts';
 import { ChunkReader } from './chunkReader.ts';
 import { fetchSnapshot, restoreBlockFiles } from './restore.ts';
 

@@ -11,9 +11,9 @@ import {
   readOrderedNumber,
   writeHeight,
   writeOrderedNumber,
-} from '../state/height.ts';
+} from '#fabric/state/height.ts';
 import { levelCall, levelError } from '../state/levelError.ts';
-import { StateError } from '../state/stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 
 const { VALID } = peer.TxValidationCode;
 const SAVEPOINT = Buffer.from('s');

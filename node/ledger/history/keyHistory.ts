@@ -2,8 +2,8 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { Timestamp } from '#fabric/protos/timestamp.ts';
 import { deletes } from '#fabric/protos/deletions.ts';
-import type { Height } from '../state/height.ts';
-import { StateError } from '../state/stateError.ts';
+import type { Height } from '#fabric/state/height.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import type { HistoryDatabase } from './historyDatabase.ts';
 
 /** One write of a key: Fabric's `queryresult.KeyModification` and its position in the chain. */

@@ -3,9 +3,9 @@ import { common, ledger, peer } from '@hyperledger/fabric-protos';
 import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import { hashedKey, hashedNamespace, privateNamespace } from '../state/namespaces.ts';
-import type { StateKey, StateReader } from '../state/stateDatabase.ts';
-import type { StateUpdates } from '../state/stateUpdates.ts';
+import { hashedKey, hashedNamespace, privateNamespace } from '#fabric/state/namespaces.ts';
+import type { StateKey, StateReader } from '#fabric/state/stateReader.ts';
+import type { StateUpdates } from '#fabric/state/stateUpdates.ts';
 
 const { VALID } = peer.TxValidationCode;
 

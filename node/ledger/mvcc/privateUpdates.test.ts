@@ -5,12 +5,12 @@ import { keyHashOf } from '../simulator/queryExecutor.ts';
 import { TxSimulator } from '../simulator/txSimulator.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
-import { hashedNamespace, privateNamespace } from '../state/namespaces.ts';
-import { StateUpdates } from '../state/stateUpdates.ts';
+import { hashedNamespace, privateNamespace } from '#fabric/state/namespaces.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { addExpiredUpdates, type ExpiringBlock, hashesWritten } from './expiredUpdates.ts';
 import { addPrivateUpdates, addPurges } from './privateUpdates.ts';
 import { testBlock } from '#test/kit/blocks/unsignedBlock.ts';
-import { validateAndPrepare } from './validateAndPrepare.ts';
+import { validateAndPrepare } from '#fabric/validation/mvcc/validateAndPrepare.ts';
 
 const { MVCC_READ_CONFLICT } = peer.TxValidationCode;
 const bytes = (text: string): Uint8Array => new Uint8Array(Buffer.from(text));

@@ -4,12 +4,12 @@ import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { ReadWriteSetView } from '#fabric/protos/readWriteSetView.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import { compareHeights, type Height, sameHeight } from '../state/height.ts';
-import { hashedKey, privateNamespace } from '../state/namespaces.ts';
-import type { StateReader } from '../state/stateDatabase.ts';
-import type { StateUpdates } from '../state/stateUpdates.ts';
+import { compareHeights, type Height, sameHeight } from '#fabric/state/height.ts';
+import { hashedKey, privateNamespace } from '#fabric/state/namespaces.ts';
+import type { StateReader } from '#fabric/state/stateReader.ts';
+import type { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { MvccError } from './mvccError.ts';
-import type { MvccResult, PurgeUpdate } from './mvcc.ts';
+import type { MvccResult, PurgeUpdate } from '#fabric/validation/mvcc/mvcc.ts';
 
 const { kvrwset } = ledger.rwset;
 const { VALID } = peer.TxValidationCode;

@@ -6,11 +6,11 @@ import type { HashedCollectionView } from '#fabric/protos/readWriteSetView.ts';
 import { testBlock } from '#test/kit/blocks/unsignedBlock.ts';
 import { encodeReadWriteSet, type NamespaceReadWriteSet } from '../simulator/readWriteSetCodec.ts';
 import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
-import { hashedKey } from '../state/namespaces.ts';
-import { StateUpdates } from '../state/stateUpdates.ts';
+import { hashedKey } from '#fabric/state/namespaces.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { addExpiredUpdates } from './expiredUpdates.ts';
 import { addPrivateUpdates, addPurges } from './privateUpdates.ts';
-import { validateAndPrepare } from './validateAndPrepare.ts';
+import { validateAndPrepare } from '#fabric/validation/mvcc/validateAndPrepare.ts';
 
 const { kvrwset } = ledger.rwset;
 const { VALID, MVCC_READ_CONFLICT } = peer.TxValidationCode;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { privateWrites } from '#test/kit/peer/privateWrites.ts';
-import { hashedKey } from '../state/namespaces.ts';
+import { hashedKey } from '#fabric/state/namespaces.ts';
 import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
-import { StateUpdates } from '../state/stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { lateUpdates } from './lateUpdates.ts';
 import { sha256 } from '#base/sha256.ts';
 

@@ -1,7 +1,7 @@
-import { compareHeights, type Height, sameHeight } from '../state/height.ts';
-import { hashedKey, hashedNamespace } from '../state/namespaces.ts';
-import type { StateReader } from '../state/stateDatabase.ts';
-import { StateUpdates } from '../state/stateUpdates.ts';
+import { compareHeights, type Height, sameHeight } from '#fabric/state/height.ts';
+import { hashedKey, hashedNamespace } from '#fabric/state/namespaces.ts';
+import type { StateReader } from '#fabric/state/stateReader.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { decodeWrites } from './privateDataEntries.ts';
 import { sha256 } from '#base/sha256.ts';

@@ -1,10 +1,11 @@
 import { hash } from 'node:crypto';
 import type { RecordedQuery } from '#trace/record/richQuery.ts';
-import { type Height, sameHeight } from '../state/height.ts';
-import { hashedKey, hashedNamespace, privateNamespace } from '../state/namespaces.ts';
+import { type Height, sameHeight } from '#fabric/state/height.ts';
+import { hashedKey, hashedNamespace, privateNamespace } from '#fabric/state/namespaces.ts';
 import type { RichQueries } from '../state/richQueries.ts';
-import type { StateReader, StateSnapshot, VersionedValue } from '../state/stateDatabase.ts';
-import { decodeMetadata } from '../state/stateMetadata.ts';
+import type { StateReader, VersionedValue } from '#fabric/state/stateReader.ts';
+import type { StateSnapshot } from '../state/stateDatabase.ts';
+import { decodeMetadata } from '#fabric/state/stateMetadata.ts';
 import { QueryLog } from './queryLog.ts';
 import { RichQueryIterator } from './richQueryIterator.ts';
 import { SimulationError } from './simulationError.ts';

@@ -10,8 +10,8 @@ import type {
   WriteView,
 } from '#fabric/protos/readWriteSetView.ts';
 import { getOrMake } from '#base/getOrMake.ts';
-import type { Height } from '../state/height.ts';
-import { sortedKeys } from '../state/keyOrder.ts';
+import type { Height } from '#fabric/state/height.ts';
+import { sortedKeys } from '#fabric/state/keyOrder.ts';
 import { encodeKeyReadWriteSet, encodeReadWriteSet, type NamespaceReadWriteSet } from './readWriteSetCodec.ts';
 import { metadataBytes, OVERHEAD, SizeMeter } from './sizeMeter.ts';
 

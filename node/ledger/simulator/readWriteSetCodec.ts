@@ -8,7 +8,7 @@ import type {
   WriteView,
 } from '#fabric/protos/readWriteSetView.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
-import { writeRead } from './rangeQueryResults.ts';
+import { writeRead } from '#fabric/state/rangeQueryResults.ts';
 
 /** A `kvrwset.KVRWSet`: reads and writes of the public keys of a namespace, or of the private keys of a collection. */
 export interface KeyReadWriteSet {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ReadWriteSetView } from '#fabric/protos/readWriteSetView.ts';
 import { PeerQueries } from '../state/mango/peerQueries.ts';
 import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
-import { StateUpdates } from '../state/stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import type { StateIterator } from './stateIterator.ts';
 import { TxSimulator } from './txSimulator.ts';
 

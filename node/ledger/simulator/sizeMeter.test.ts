@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
 import { publicUpdates } from '../state/stateDatabase.compliance.ts';
-import { encodeMetadata } from '../state/stateMetadata.ts';
+import { encodeMetadata } from '#fabric/state/stateMetadata.ts';
 import { TxSimulator } from './txSimulator.ts';
 
 type Simulation = (simulator: TxSimulator) => Promise<unknown>;

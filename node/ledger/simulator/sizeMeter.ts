@@ -1,7 +1,7 @@
 import { SimulationError } from './simulationError.ts';
 
 /** What Fabric adds to the bytes of each entry, for its cost in memory. Endorsers must count alike to refuse the same transactions. */
-export const OVERHEAD = { write: 512, read: 384, rangeQuery: 512, rangeResult: 128, metadataEntry: 128 } as const;
+export const OVERHEAD = { write: 512, read: 384, rangeQuery: 512, metadataEntry: 128 } as const;
 
 export function metadataBytes(entries: Iterable<readonly [string, Uint8Array]>): number {
   let bytes = 0;

@@ -1,6 +1,6 @@
 import type { RangeQueryView } from '#fabric/protos/readWriteSetView.ts';
-import type { VersionedEntry } from '../state/stateDatabase.ts';
-import { MAX_DEGREE, RangeQueryResults } from './rangeQueryResults.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import { MAX_DEGREE, RangeQueryResults } from '#fabric/state/rangeQueryResults.ts';
 import type { SizeMeter } from './sizeMeter.ts';
 
 export interface FoundKey {

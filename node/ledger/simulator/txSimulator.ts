@@ -1,6 +1,6 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import { hashedNamespace } from '../state/namespaces.ts';
-import { decodeMetadata } from '../state/stateMetadata.ts';
+import { hashedNamespace } from '#fabric/state/namespaces.ts';
+import { decodeMetadata } from '#fabric/state/stateMetadata.ts';
 import { keyHashOf, type PageRequest, QueryExecutor, type QueryModules } from './queryExecutor.ts';
 import { type BuiltReadWriteSet, ReadWriteSetBuilder } from './readWriteSetBuilder.ts';
 import { SimulationError } from './simulationError.ts';

@@ -5,7 +5,7 @@ import { makeFolder } from '#base/makeFolder.ts';
 import { nullIfMissing } from '#base/nullIfMissing.ts';
 import type { BlockStore } from '../blocks/blockStore.ts';
 import type { CollectionHistory } from '../privateData/collectionHistory.ts';
-import { isHashedNamespace, isPrivateNamespace } from '../state/namespaces.ts';
+import { isHashedNamespace, isPrivateNamespace } from '#fabric/state/namespaces.ts';
 import type { StateDatabase } from '../state/stateDatabase.ts';
 import { SnapshotError } from './snapshotError.ts';
 import { SnapshotFileWriter } from './snapshotFile.ts';

@@ -7,8 +7,9 @@ import { BlockStore } from '../blocks/blockStore.ts';
 import { CollectionHistory } from '../privateData/collectionHistory.ts';
 import type { BlockToLive } from '#fabric/privateData/privateData.ts';
 import { loadSnapshotHashes, type SnapshotHash } from '../privateData/snapshotHashes.ts';
-import { collectionOf, hashedKeyBytes } from '../state/namespaces.ts';
-import type { StateDatabase, VersionedEntry } from '../state/stateDatabase.ts';
+import { collectionOf, hashedKeyBytes } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import type { StateDatabase } from '../state/stateDatabase.ts';
 import { SnapshotError } from './snapshotError.ts';
 import { SnapshotFileReader } from './snapshotFile.ts';
 import {

@@ -8,13 +8,14 @@ import { type RecordedSet, vendoredBlocks } from '#test/kit/blocks/recordedBlock
 import { BlockStore } from '../blocks/blockStore.ts';
 import { txIdOf } from '#fabric/blockFiles/txIdOf.ts';
 import { wholeRecordings } from '#test/kit/blocks/wholeRecordings.ts';
-import { validateAndPrepare } from '../mvcc/validateAndPrepare.ts';
+import { validateAndPrepare } from '#fabric/validation/mvcc/validateAndPrepare.ts';
 import { CollectionHistory } from '../privateData/collectionHistory.ts';
 import { PrivateDataStore } from '../privateData/privateDataStore.ts';
 import { LevelStateDatabase } from '../state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
-import { hashedKey, hashedNamespace, privateNamespace } from '../state/namespaces.ts';
-import type { StateDatabase, VersionedEntry } from '../state/stateDatabase.ts';
+import { hashedKey, hashedNamespace, privateNamespace } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import type { StateDatabase } from '../state/stateDatabase.ts';
 import { exportSnapshot, snapshotFolder } from './exportSnapshot.ts';
 import { joinedFrom, joinFromSnapshot } from './joinFromSnapshot.ts';
 import { SnapshotFileReader, SnapshotFileWriter } from './snapshotFile.ts';

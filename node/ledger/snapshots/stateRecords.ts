@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { wireFields } from '#fabric/protos/wireFields.ts';
-import { decodeHeight, encodeHeight } from '../state/height.ts';
-import { hashedKey, hashedKeyBytes, isHashedNamespace } from '../state/namespaces.ts';
-import type { VersionedEntry } from '../state/stateDatabase.ts';
-import { StateError } from '../state/stateError.ts';
+import { decodeHeight, encodeHeight } from '#fabric/state/height.ts';
+import { hashedKey, hashedKeyBytes, isHashedNamespace } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { SnapshotError } from './snapshotError.ts';
 import { SnapshotFileReader, SnapshotFileWriter } from './snapshotFile.ts';

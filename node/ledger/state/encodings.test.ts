@@ -1,12 +1,12 @@
 import { ledger, peer } from '@hyperledger/fabric-protos';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeHeight, encodeHeight, readOrderedNumber } from './height.ts';
-import { StateError } from './stateError.ts';
-import { decodeMetadata, encodeMetadata } from './stateMetadata.ts';
+import { decodeHeight, encodeHeight, readOrderedNumber } from '#fabric/state/height.ts';
+import { StateError } from '#fabric/state/stateError.ts';
+import { decodeMetadata, encodeMetadata } from '#fabric/state/stateMetadata.ts';
 import { decodeStoredValue, encodeStoredValue } from './storedValue.ts';
-import { commitHash, updateBytes } from './updateBytes.ts';
-import { StateUpdates } from './stateUpdates.ts';
+import { commitHash, updateBytes } from '#fabric/state/updateBytes.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 
 const number = fc.oneof(fc.nat(300), fc.maxSafeNat());

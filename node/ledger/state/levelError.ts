@@ -1,4 +1,4 @@
-import { StateError } from './stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 
 /** Converts an error of the LevelDB binding to a StateError. */
 export function levelError(error: unknown): StateError {

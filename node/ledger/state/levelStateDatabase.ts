@@ -1,6 +1,6 @@
 import { ClassicLevel } from 'classic-level';
 import { type LevelOperation, writeBatch } from '../levelBatch.ts';
-import { decodeHeight, encodeHeight, type Height } from './height.ts';
+import { decodeHeight, encodeHeight, type Height } from '#fabric/state/height.ts';
 import { levelCall, levelError } from './levelError.ts';
 import {
   CHUNK,
@@ -13,10 +13,11 @@ import {
   SAVEPOINT,
   SharedSnapshot,
 } from './levelStateReader.ts';
-import { collectionOf } from './namespaces.ts';
-import type { StateDatabase, StateSnapshot, VersionedEntry } from './stateDatabase.ts';
-import { StateError } from './stateError.ts';
-import type { StateUpdates } from './stateUpdates.ts';
+import { collectionOf } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import type { StateDatabase, StateSnapshot } from './stateDatabase.ts';
+import { StateError } from '#fabric/state/stateError.ts';
+import type { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { encodeStoredValue } from './storedValue.ts';
 
 type Operation = LevelOperation<string>;

@@ -1,16 +1,10 @@
 import type { ClassicLevel } from 'classic-level';
-import { decodeHeight, type Height } from './height.ts';
+import { decodeHeight, type Height } from '#fabric/state/height.ts';
 import { levelCall, levelError } from './levelError.ts';
-import {
-  firstPage,
-  type StateKey,
-  type StatePage,
-  type StateReader,
-  type StateSnapshot,
-  type VersionedEntry,
-  type VersionedValue,
-} from './stateDatabase.ts';
-import { StateError } from './stateError.ts';
+import type { StateKey, StatePage, StateReader, VersionedEntry, VersionedValue } from '#fabric/state/stateReader.ts';
+import { firstPage } from '#fabric/state/stateReader.ts';
+import { type StateSnapshot } from './stateDatabase.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import { decodeStoredValue } from './storedValue.ts';
 
 export type Level = ClassicLevel<string, Uint8Array>;

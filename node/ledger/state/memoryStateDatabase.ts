@@ -1,19 +1,13 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import type { Height } from './height.ts';
-import { compareKeys, sortedKeys } from './keyOrder.ts';
-import { collectionOf } from './namespaces.ts';
+import type { Height } from '#fabric/state/height.ts';
+import { compareKeys, sortedKeys } from '#fabric/state/keyOrder.ts';
+import { collectionOf } from '#fabric/state/namespaces.ts';
 import { SortedKeySet } from './sortedKeySet.ts';
-import {
-  firstPage,
-  type StateDatabase,
-  type StateKey,
-  type StatePage,
-  type StateSnapshot,
-  type VersionedEntry,
-  type VersionedValue,
-} from './stateDatabase.ts';
-import { StateError } from './stateError.ts';
-import type { StateUpdates } from './stateUpdates.ts';
+import type { StateKey, StatePage, VersionedEntry, VersionedValue } from '#fabric/state/stateReader.ts';
+import { firstPage } from '#fabric/state/stateReader.ts';
+import { type StateDatabase, type StateSnapshot } from './stateDatabase.ts';
+import { StateError } from '#fabric/state/stateError.ts';
+import type { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import { ValueSlabs } from './valueSlabs.ts';
 
 /** Number of entries that a range reads from the tables at once. */

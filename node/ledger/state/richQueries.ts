@@ -1,5 +1,5 @@
 import { CodedError } from '#base/codedError.ts';
-import type { Height } from './height.ts';
+import type { Height } from '#fabric/state/height.ts';
 
 /** One page of a Mango query, which is one request to CouchDB. */
 export interface QueryRequest {

@@ -1,4 +1,4 @@
-import { compareKeys } from './keyOrder.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
 
 /** A longer run of keys is split in two. Moving this many references is faster than an access to distant memory. */
 const MAX_RUN = 512;

@@ -5,7 +5,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MemoryStateDatabase } from './memoryStateDatabase.ts';
 import { readStateCheckpoint, writeStateCheckpoint } from './stateCheckpoint.ts';
-import type { StateDatabase, VersionedEntry } from './stateDatabase.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import type { StateDatabase } from './stateDatabase.ts';
 import { publicUpdates } from './stateDatabase.compliance.ts';
 
 let folder: string;

@@ -3,10 +3,10 @@ import { createReadStream } from 'node:fs';
 import { open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
-import { decodeHeight, encodeHeight, type Height } from './height.ts';
+import { decodeHeight, encodeHeight, type Height } from '#fabric/state/height.ts';
 import { MemoryStateDatabase } from './memoryStateDatabase.ts';
-import type { VersionedEntry } from './stateDatabase.ts';
-import { StateError } from './stateError.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import { decodeStoredValue, encodeStoredValue } from './storedValue.ts';
 
 /**

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { collect, KEYS, keysOf, names, shown, text, value } from '#test/kit/state/stateEntries.ts';
-import { compareKeys } from './keyOrder.ts';
-import { hashedNamespace, privateNamespace } from './namespaces.ts';
-import type { Height, StateDatabase } from './stateDatabase.ts';
-import { StateError } from './stateError.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
+import { hashedNamespace, privateNamespace } from '#fabric/state/namespaces.ts';
+import type { Height } from '#fabric/state/height.ts';
+import type { StateDatabase } from './stateDatabase.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import { stateModelCompliance } from './stateModel.compliance.ts';
-import { StateUpdates } from './stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 
 /** `{ns: {key: value}}`, null deletes. */
 export function publicUpdates(

@@ -1,9 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { collect, KEYS, value } from '#test/kit/state/stateEntries.ts';
-import { compareKeys } from './keyOrder.ts';
-import type { StateDatabase, VersionedEntry } from './stateDatabase.ts';
-import { StateUpdates } from './stateUpdates.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import type { StateDatabase } from './stateDatabase.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 
 interface ModelOptions {
   /** Resolves when readers see a write that was made while a snapshot is open. */

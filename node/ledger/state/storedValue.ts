@@ -6,9 +6,9 @@ import {
   readOrderedNumber,
   writeHeight,
   writeOrderedNumber,
-} from './height.ts';
-import type { VersionedValue } from './stateDatabase.ts';
-import { StateError } from './stateError.ts';
+} from '#fabric/state/height.ts';
+import type { VersionedValue } from '#fabric/state/stateReader.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 
 /** Encodes a value for LevelDB: version, length of the metadata plus one (0: none), metadata, value. The result may share its memory with other buffers. */
 export function encodeStoredValue(value: Uint8Array, metadata: Uint8Array | null, version: Height): Uint8Array {

@@ -16,7 +16,7 @@ import { PrivateDataStore } from '#node/ledger/privateData/privateDataStore.ts';
 import type { SnapshotHash } from '#node/ledger/privateData/snapshotHashes.ts';
 import { snapshotHashesOf } from '#node/ledger/snapshots/joinFromSnapshot.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
-import { isHashedNamespace, isPrivateNamespace } from '#node/ledger/state/namespaces.ts';
+import { isHashedNamespace, isPrivateNamespace } from '#fabric/state/namespaces.ts';
 import { createLedgerFromSnapshot, eligibleBy } from '../joinSnapshot.ts';
 import type { LedgerFolders } from '../ledgerFolders.ts';
 import type { GoChannel, GoLedgers } from './goLedgers.ts';

@@ -5,9 +5,9 @@ import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { bytesField, messageField, numberField, wireFields } from '#fabric/protos/wireFields.ts';
 import { orderedNumber } from '#node/ledger/blocks/indexEncoding.ts';
 import type { DataPlace } from '#node/ledger/privateData/privateDataEntries.ts';
-import { decodeHeight, readOrderedNumber } from '#node/ledger/state/height.ts';
-import { hashedKey, isHashedNamespace } from '#node/ledger/state/namespaces.ts';
-import type { VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
+import { decodeHeight, readOrderedNumber } from '#fabric/state/height.ts';
+import { hashedKey, isHashedNamespace } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
 import { GoDatabase, goKey } from './goDatabase.ts';
 import type { GoFolder, GoPart } from './goFolder.ts';
 

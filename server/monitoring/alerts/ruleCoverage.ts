@@ -50,6 +50,7 @@ export const RULE_COVERAGE: Readonly<Record<string, Coverage>> = {
   FtlCertificateExpires7d: FTL,
   FtlCertificateExpires1d: FTL,
   FtlLedgersDiverge: incident('ledgers_diverge'),
+  FtlVerificationFailed: fault('ftl'),
   FtlRecordsAltered: fault('ftl'),
   FtlPartlyCommitted: incident('peer_behind'),
   FtlNeverOrdered: incident('transactions_failing', 'blocks_overdue', 'no_leader', 'quorum_lost'),

@@ -68,6 +68,7 @@ export const SAME_FAULT: readonly SameFault[] = [
   // Findings of transactions.
   [['ledgers_diverge', 'FtlLedgersDiverge'], ['codes_diverge', 'block_hash_diverges'], ANYWHERE],
   [['clock_skew'], ['clock_skew'], ANYWHERE],
+  [['FtlVerificationFailed'], ['verification_failed', 'block_signature_invalid'], ANYWHERE],
   [['FtlRecordsAltered'], ['records_altered', 'records_contradict_ledger', 'block_signature_invalid'], ANYWHERE],
   [['FtlNeverOrdered'], ['never_ordered'], ANYWHERE],
   [['FtlPartlyCommitted'], ['not_committed_by'], ANYWHERE],

@@ -1,7 +1,9 @@
+import { compareText } from '#base/compareText.ts';
 import { formatTime } from '#base/timestamps.ts';
 import { assembleBlock, type BlockContext } from '#trace/assemble/assembleBlock.ts';
 import { parseMicros } from '#trace/assemble/clocks/time.ts';
 import { USUAL_COMMIT_TIME_US } from '#trace/commitTime.ts';
+import { type BlockFault, faultsIn } from '#trace/record/blockFault.ts';
 import type { BlockSignatures, StoredRecord } from '#trace/record/record.ts';
 import { summariseBlock } from './summariseBlock.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
@@ -14,6 +16,7 @@ export function describeBlock(number: number, records: readonly StoredRecord[], 
     const timing = timings.get(commit.peer);
     return timing === undefined ? [] : [{ ...commit, ...timing }];
   });
+  const faults = records.toSorted((a, b) => compareText(a.id, b.id)).flatMap(({ record }) => faultsIn(record.ftl));
   return {
     ...summary,
     ...path,
@@ -26,7 +29,8 @@ export function describeBlock(number: number, records: readonly StoredRecord[], 
     settlesAt: settlesAt(summary.firstSeenAt, context.now),
     collected: records.some(isCollected),
     dataHashMatches: isDataVerified(records) ? true : null,
-    signatures: signaturesOf(records),
+    signatures: signaturesOf(records, faults),
+    ...(faults.length > 0 && { faults }),
   };
 }
 
@@ -87,11 +91,13 @@ function factsOfCopies(
 }
 
 /** Copies of a block can differ in their signatures. A copy whose signatures were found invalid takes precedence. */
-function signaturesOf(records: readonly StoredRecord[]): BlockSignatures | null {
+function signaturesOf(records: readonly StoredRecord[], faults: readonly BlockFault[]): BlockSignatures | null {
+  const unsigned = faults.find(({ kind }) => kind === 'signatures');
+  if (unsigned !== undefined) {
+    return { state: 'invalid', ...(unsigned.reason !== undefined && { reason: unsigned.reason }) };
+  }
   const found = records.flatMap((one) => (isCollected(one) ? (one.record.ftl.signatures ?? []) : []));
-  return (
-    ['invalid', 'verified', 'not_checked'].flatMap((state) => found.find((one) => one.state === state) ?? [])[0] ?? null
-  );
+  return found.find(({ state }) => state === 'verified') ?? found[0] ?? null;
 }
 
 /**

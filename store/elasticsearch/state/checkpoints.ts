@@ -9,6 +9,7 @@ import { LOG_SPEC_PREFIX, REPLICA_PREFIX } from '#trace/checkpoints/replicaMarks
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
 import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
+import { VERIFICATION_PREFIX } from '#trace/checkpoints/verificationMarks.ts';
 import { ignoreRefusal } from '../../errors.ts';
 import type { CheckpointDocument } from '../database/documents.ts';
 import { stateId } from '../database/indices.ts';
@@ -30,6 +31,7 @@ const POLLED = [
   REPLICA_PREFIX,
   RETENTION_MARK,
   SIGN_IN_CHECKPOINT,
+  VERIFICATION_PREFIX,
 ];
 
 export async function writeCheckpoints({ cluster }: Parts, checkpoints: ReadonlyMap<string, string>): Promise<void> {

@@ -1,5 +1,5 @@
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
-import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
+import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 
 /** A child process for a test to kill. Each block that it writes sets every key to the block's number, and deletes one earlier key. */
 const [folder = '', keys = '0'] = process.argv.slice(2);

@@ -4,7 +4,7 @@ import timestamps from 'google-protobuf/google/protobuf/timestamp_pb.js';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { blockHeaderBytes, blockHeaderHash } from '#fabric/protos/blockHeader.ts';
 import { encodeBlock } from '#fabric/protos/blockEncoder.ts';
-import { encodeMetadata } from '#node/ledger/state/stateMetadata.ts';
+import { encodeMetadata } from '#fabric/state/stateMetadata.ts';
 
 const { kvrwset } = ledger.rwset;
 const NOTHING = new Uint8Array(0);

@@ -4,7 +4,7 @@ import { couchSettings } from '#node/settings/couchSettings.ts';
 import { FabricConfig } from '#node/settings/fabricConfig.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { CouchDb } from '#node/ledger/state/couch/couchDb.ts';
-import { isPrivateNamespace } from '#node/ledger/state/namespaces.ts';
+import { isPrivateNamespace } from '#fabric/state/namespaces.ts';
 import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
 import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
 import { stateFromBlocks } from '#app/cli/ledger/openLedger.ts';

@@ -4,7 +4,7 @@ import { signRequest, type UnsignedRequest } from '#localnet/fabcoin/wallet/requ
 import type { ConfigGroup } from '#fabric/channel/configGroup.ts';
 import { newTransactionId } from '#fabric/client/proposal.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
-import type { Height } from '#node/ledger/state/height.ts';
+import type { Height } from '#fabric/state/height.ts';
 import { policies } from '#localnet/genesis/configParts.ts';
 import { CHANNEL, EITHER, orderers, org1, org2, ownChannel, transaction } from '../../unit/commitNetwork.ts';
 import type { NamespaceWrites, TransactionParts } from '../blocks/signedBlocks.ts';

@@ -176,6 +176,10 @@ export function everyFinding(by: Starter): StoredRecord[] {
   next().commit({ tx: { rw_sets: [{ namespace: 'basic', reads: [], writes: [], collections: [purge] }] } });
   next().commit({ delay: 15 });
   next().commit({ header: { signatures: { state: 'invalid', reason: 'no signature' } } });
+  next().commit();
+  const tx = { id: all.id, index: 0, recorded: 'VALID', expected: 'MVCC_READ_CONFLICT' };
+  const faults = [{ kind: 'code' as const, tx, reason: `key "${key}" was read`, source: '/ledgers/peer0' }];
+  all.after(0, null, { point: 'block.fault', source: 'block', block: { number: all.block }, faults });
   next()
     .commit()
     .step(0.15, P02, {

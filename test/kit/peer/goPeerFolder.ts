@@ -6,7 +6,7 @@ import { hex } from '#base/bytes.ts';
 import { sha256 } from '#base/sha256.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { decodeWrites } from '#node/ledger/privateData/privateDataEntries.ts';
-import { collectionOf, isPrivateNamespace } from '#node/ledger/state/namespaces.ts';
+import { collectionOf, isPrivateNamespace } from '#fabric/state/namespaces.ts';
 import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
 import { GoFolder, type GoPart } from '#node/peer/takeover/goFolder.ts';
 import type { TakeoverOptions } from '#node/peer/takeover/takeOverChannel.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { peer } from '@hyperledger/fabric-protos';
 import type { ChaincodeDefinitionSource, EndorsementInfo } from '#node/chaincode/chaincodeSupport.ts';
-import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
+import type { ValidationPlugins } from '#fabric/validation/policies/validationPlugins.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import type { AccessChecks } from '#node/endorser/accessChecks.ts';
 import { ProposalChaincodeCaller } from '#node/endorser/chaincodeCaller.ts';

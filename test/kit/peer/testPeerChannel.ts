@@ -1,7 +1,7 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { BlockPipeline } from '#node/commit/blockPipeline.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
-import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
+import type { ValidationPlugins } from '#fabric/validation/policies/validationPlugins.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import type { TxPrivateData } from '#fabric/privateData/privateData.ts';
 import { TransientStore } from '#node/ledger/privateData/transientStore.ts';

@@ -1,4 +1,4 @@
-import type { StateReader, VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
+import type { StateReader, VersionedEntry } from '#fabric/state/stateReader.ts';
 
 /** Keys that cover the edge cases of ordering, delimiters and encoding. */
 export const KEYS = [

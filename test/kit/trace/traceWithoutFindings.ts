@@ -21,7 +21,7 @@ const NOTHING_WRONG = {
   codeWitnesses: [],
   hashWitnesses: [],
   denials: [],
-  unsignedBlocks: [],
+  blockFaults: [],
   reasons: [],
   privateDataMissing: [],
   isAbsenceProved: false,

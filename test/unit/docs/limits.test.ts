@@ -9,7 +9,6 @@ import { MAX_MAPPED } from '#server/differences/routes.ts';
 import { MAX_COMPARED } from '#server/differences/selection.ts';
 import { MAX_TABULATED, MAX_TABULATED_BLOCKS } from '#server/statistics/latencyTable.ts';
 import { MAX_COINS } from '#localnet/fabcoin/chaincode/rules.ts';
-import { MAX_CHECKED } from '#server/dashboard/policyChecks.ts';
 import { LIVE } from '#server/live/options.ts';
 import * as QUESTIONS from '#store/questions/limits.ts';
 import { readPage } from './pages.ts';
@@ -17,7 +16,6 @@ import { readPage } from './pages.ts';
 const number = (value: number) => value.toLocaleString('en-US');
 
 it.each([
-  ['docs/audit/dashboard.md', `newest ${number(MAX_CHECKED)} valid transactions`],
   ['docs/reference/api.md', `At most ${LIVE.maxListeners} streams`],
   ['docs/reference/api.md', `because ${LIMITS.concurrentRequests} requests`],
   ['docs/reference/api.md', `At most ${LIMITS.runningReads} searches`],

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ValidationPlugin } from '#node/commit/validationPlugins.ts';
+import type { ValidationPlugin } from '#fabric/validation/policies/validationPlugins.ts';
 import { defaultEndorsement, type EndorsementPluginFactory } from '#node/endorser/endorsementPlugins.ts';
 import { EndorserError } from '#node/endorser/endorserError.ts';
 import { loadEndorsementPlugins, loadValidationPlugins } from '#node/endorser/pluginLibraries.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { privateNamespace } from '#node/ledger/state/namespaces.ts';
+import { privateNamespace } from '#fabric/state/namespaces.ts';
 import { CHANNEL, ELECTED, GossipingPeers } from '#test/kit/peer/gossipingPeers.ts';
 import { until } from '#test/kit/until.ts';
 

@@ -5,7 +5,7 @@ import { evaluate } from '#fabric/client/endorse.ts';
 import { createProposal, signProposal } from '#fabric/client/proposal.ts';
 import { chainInfo, committedChaincodes } from '#fabric/client/systemChaincodes.ts';
 import { seekEnvelope } from '#fabric/client/seekEnvelope.ts';
-import { privateNamespace } from '#node/ledger/state/namespaces.ts';
+import { privateNamespace } from '#fabric/state/namespaces.ts';
 import { BLOCKS_PATH, HEIGHT_PATH, readBlockResponse } from '#node/roles/committerProtocol.ts';
 import { CHANNEL, GossipingPeers } from '#test/kit/peer/gossipingPeers.ts';
 import { until } from '#test/kit/until.ts';

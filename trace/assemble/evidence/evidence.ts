@@ -61,6 +61,7 @@ const BLOCK_POINTS: ReadonlySet<Point> = new Set<Point>([
   'gossip.transfer',
   'validate.block',
   'block.header',
+  'block.fault',
   'config.update',
 ]);
 

@@ -1,3 +1,4 @@
+import { faultsIn } from '../../record/blockFault.ts';
 import type { Edge, EndorsementDifference } from '../../trace.ts';
 import { isWaiting, type Broadcast } from '../edges/broadcastEdges.ts';
 import { denialsOf, isList } from './denials.ts';
@@ -26,7 +27,7 @@ export type Witnesses = Required<
 /** The statements of all nodes about a block. */
 export interface BlockWitnesses {
   readonly hashes: readonly HashWitness[];
-  readonly unsigned: TraceWithoutFindings['unsignedBlocks'];
+  readonly faults: TraceWithoutFindings['blockFaults'];
   readonly unchecked: readonly UncheckedRecord[];
   /** The records that list its transactions. */
   readonly lists: readonly Item[];
@@ -37,9 +38,9 @@ export interface BlockWitnesses {
 export function blockWitnessesOf(items: readonly Item[]): BlockWitnesses {
   return {
     hashes: hashesOf(items),
-    unsigned: items
-      .filter(({ ftl }) => ftl.signatures?.state === 'invalid')
-      .map(({ id, ftl }) => ({ reason: ftl.signatures?.reason ?? '', record: id })),
+    faults: items.flatMap(({ id, ftl }) =>
+      faultsIn(ftl).map((fault) => ({ number: ftl.block?.number ?? 0, fault, record: id })),
+    ),
     unchecked: uncheckedOf(items),
     lists: items.filter(isList),
     validations: items.filter(({ point }) => point === 'block.header' || point === 'validate.block'),

@@ -9,6 +9,7 @@ import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { BftFacts } from './bftFacts.tsx';
+import { BlockFaults } from './blockFaults.tsx';
 import { BlockHeader, BlockNavigation } from './blockHeader.tsx';
 import { useBlock, useBlockUpdates } from './blockQueries.ts';
 import { fetchCommand } from './model/fetchCommand.ts';
@@ -62,6 +63,7 @@ function KnownNumber({ channel, number }: { readonly channel: string; readonly n
     <div className="stack">
       <QueryError query={block} />
       <BlockHeader block={block.data} />
+      <BlockFaults block={block.data} />
       <div className="block-main">
         <div className="stack block-left">
           <Panel title={text('transactionList')}>

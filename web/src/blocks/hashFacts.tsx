@@ -49,6 +49,15 @@ export function HashFacts({ block }: { readonly block: BlockDetails }) {
       <Hash name={text('signatures')} value={null}>
         <SignatureCheck signatures={block.signatures} />
       </Hash>
+      <Hash name={text('validation')} value={null}>
+        {block.faults?.some(({ tx }) => tx !== undefined) === true ? (
+          <Check tone="bad">{text('validationDiffers')}</Check>
+        ) : block.transactionsVerified ? (
+          <Check tone="good">{text('validationConfirmed')}</Check>
+        ) : (
+          <Check>{text('validationOpen')}</Check>
+        )}
+      </Hash>
       <Hash name={text('commitHash')} value={hashes.length > 1 ? null : (hashes[0]?.[0] ?? block.commitHash ?? null)}>
         {hashes.length === 0 && block.commitHash !== undefined ? (
           <Check>{text('commitHashCollected')}</Check>

@@ -17,7 +17,7 @@ export const useReliance = ({ from, to }: Period) =>
     ['dashboard', 'reliance', from, to],
     'getReliance',
     { from, to },
-    { ...LIVE, refetchInterval: ({ state }) => (state.data?.isChecking === true ? SECOND_MS / 2 : MINUTE_MS) },
+    { ...LIVE, refetchInterval: ({ state }) => (state.data?.isChecking === true ? 2 * SECOND_MS : MINUTE_MS) },
   );
 
 export const useWhoDidWhat = ({ from, to }: Period) =>

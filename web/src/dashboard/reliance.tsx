@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
 import { ANSWER_WORDS } from '#diagnosis/report/dashboardTexts.ts';
+import { threeQuestions } from '#diagnosis/report/threeQuestions.ts';
 import type { Answer, Fact } from '../../../server/dashboard/schemas.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { Figure } from '../shared/parts/figure.tsx';
@@ -39,7 +40,7 @@ export function Reliance({ period }: { readonly period: Period }) {
         </div>
       ) : (
         <ul className="reliance-answers">
-          {data.answers.map(({ topic, question, answer, facts }) => (
+          {threeQuestions(data.answers).map(({ topic, question, answer, facts }) => (
             <li key={topic} data-topic={topic} data-answer={answer}>
               <h3>{worded(question)}</h3>
               <p className="reliance-answer">

@@ -4,7 +4,7 @@ import type { Entry } from '../entry.ts';
 import { blockNumberOf, isReachable, makeRecord } from '../record.ts';
 import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
-import { NumberRanges } from '../../../report/numberRanges.ts';
+import { NumberRanges } from '#base/numberRanges.ts';
 
 /** Rules for gossip between peers: blocks, state transfer, organisation leaders and identities. */
 export const gossipRules: Readonly<Record<string, LoggerRules>> = {

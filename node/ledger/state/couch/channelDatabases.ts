@@ -1,7 +1,7 @@
 import pLimit from 'p-limit';
-import type { Height } from '../height.ts';
-import { CONFIG_NAMESPACE } from '../namespaces.ts';
-import { StateError } from '../stateError.ts';
+import type { Height } from '#fabric/state/height.ts';
+import { CONFIG_NAMESPACE } from '#fabric/state/namespaces.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import type { CouchClient, CouchRequest } from './couchClient.ts';
 import { CouchError } from './couchError.ts';
 import type { CouchSettings } from '#node/settings/couchSettings.ts';

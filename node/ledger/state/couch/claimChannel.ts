@@ -1,4 +1,4 @@
-import { StateError } from '../stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import { ChannelDatabases, readChannel, type StoredChannel } from './channelDatabases.ts';
 import type { CouchClient } from './couchClient.ts';
 import { metadataDatabase, namespaceDatabase } from './databaseNames.ts';

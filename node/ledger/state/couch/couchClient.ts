@@ -4,10 +4,10 @@ import { backoffDelay } from '#base/backoff.ts';
 import { sleep } from '#base/clock.ts';
 import { connectionErrorText } from '#base/errorText.ts';
 import { readUpTo } from '#base/readUpTo.ts';
-import { StateError } from '../stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import { CouchError } from './couchError.ts';
 import type { CouchSettings } from '#node/settings/couchSettings.ts';
-import { parseKeepingNumbers } from './goJson.ts';
+import { parseKeepingNumbers } from '#fabric/state/couch/goJson.ts';
 import { LockoutGuard } from './lockoutGuard.ts';
 
 const RETRY = { firstMs: 125, maxMs: 64_000 };

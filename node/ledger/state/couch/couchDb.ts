@@ -6,7 +6,7 @@ import { backoffDelay } from '#base/backoff.ts';
 import { sleep } from '#base/clock.ts';
 import { replaceFile, syncFolder } from '#base/durableFile.ts';
 import type { RemoteState, RemoteStateChannel } from '../remoteState.ts';
-import type { StateError } from '../stateError.ts';
+import type { StateError } from '#fabric/state/stateError.ts';
 import type { ChannelDatabases } from './channelDatabases.ts';
 import { claimChannel, dropChannel } from './claimChannel.ts';
 import { CouchClient, type CouchObserver } from './couchClient.ts';

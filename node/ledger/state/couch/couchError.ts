@@ -1,4 +1,4 @@
-import { StateError } from '../stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 
 /** FTL's own error name, not CouchDB's: the response exceeds the request's `maxAnswerBytes`. */
 export const ANSWER_TOO_LARGE = 'answer_too_large';

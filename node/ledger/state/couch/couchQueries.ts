@@ -9,7 +9,7 @@ import { CouchError } from './couchError.ts';
 import type { CouchNamespace } from './couchNamespace.ts';
 import { type CouchDocument, entryOfDocument, lacksAttachment } from './documents.ts';
 import { findRequest } from './findRequest.ts';
-import { type JsonObject, writeGoJson } from './goJson.ts';
+import { type JsonObject, writeGoJson } from '#fabric/state/couch/goJson.ts';
 
 interface FindAnswer {
   readonly docs: readonly CouchDocument[];

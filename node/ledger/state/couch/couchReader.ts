@@ -1,26 +1,14 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import type { Height } from '../height.ts';
-import { compareKeys } from '../keyOrder.ts';
-import {
-  firstPage,
-  type StateKey,
-  type StatePage,
-  type StateReader,
-  type VersionedEntry,
-  type VersionedValue,
-} from '../stateDatabase.ts';
+import type { Height } from '#fabric/state/height.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
+import type { StateKey, StatePage, StateReader, VersionedEntry, VersionedValue } from '#fabric/state/stateReader.ts';
+import { firstPage } from '#fabric/state/stateReader.ts';
 import { settleAll } from './bulk.ts';
 import type { ChannelDatabases } from './channelDatabases.ts';
 import type { CouchNamespace } from './couchNamespace.ts';
 import { readDocuments, readRange, type ReadQueues } from './documentReads.ts';
-import {
-  type CouchDocument,
-  documentId,
-  entryOfDocument,
-  keyRefusal,
-  versionOfDocument,
-  writeRefusal,
-} from './documents.ts';
+import { keyRefusal, writeRefusal } from '#fabric/state/couch/refusals.ts';
+import { type CouchDocument, documentId, entryOfDocument, versionOfDocument } from './documents.ts';
 import type { PendingBatches, PendingWrite } from './pendingBatches.ts';
 import type { KeyState, StateCache } from './stateCache.ts';
 

@@ -1,10 +1,12 @@
-import type { Height } from '../height.ts';
+import type { Height } from '#fabric/state/height.ts';
 import type { RichQueries } from '../richQueries.ts';
-import type { StateKey, StateSnapshot, VersionedValue } from '../stateDatabase.ts';
-import { StateError } from '../stateError.ts';
+import type { StateKey, VersionedValue } from '#fabric/state/stateReader.ts';
+import type { StateSnapshot } from '../stateDatabase.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import { findInCouch } from './couchQueries.ts';
 import { type ChannelParts, CouchReader } from './couchReader.ts';
-import { type CouchDocument, documentId, keyRefusal } from './documents.ts';
+import { keyRefusal } from '#fabric/state/couch/refusals.ts';
+import { type CouchDocument, documentId } from './documents.ts';
 
 /** The state of a simulation. It holds back the next commit until it is closed. While CouchDB is unreachable, its reads fail. */
 export class CouchSnapshot extends CouchReader implements StateSnapshot {

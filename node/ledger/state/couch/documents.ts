@@ -1,15 +1,15 @@
 import protobuf from 'protobufjs/minimal.js';
-import { decodeHeight, encodeHeight, type Height } from '../height.ts';
-import { isHashedNamespace } from '../namespaces.ts';
-import type { VersionedEntry } from '../stateDatabase.ts';
-import { StateError } from '../stateError.ts';
-import type { StateUpdate } from '../stateUpdates.ts';
-import { type JsonObject, writeGoJson } from './goJson.ts';
-import { readGoObject } from './readGoJson.ts';
+import { decodeHeight, encodeHeight, type Height } from '#fabric/state/height.ts';
+import { isHashedNamespace } from '#fabric/state/namespaces.ts';
+import type { VersionedEntry } from '#fabric/state/stateReader.ts';
+import { StateError } from '#fabric/state/stateError.ts';
+import type { StateUpdate } from '#fabric/state/stateUpdates.ts';
+import { isReservedField, VERSION_FIELD } from '#fabric/state/couch/refusals.ts';
+import { type JsonObject, writeGoJson } from '#fabric/state/couch/goJson.ts';
+import { readGoObject } from '#fabric/state/couch/readGoJson.ts';
 
 /** Keys and values as documents, in the format of a Go peer. A JSON object is the document itself; any other value is its attachment. */
 
-export const VERSION_FIELD = '~version';
 const ATTACHMENT = 'valueBytes';
 
 /** As `parseKeepingNumbers` returns it. */
@@ -20,34 +20,9 @@ export interface CouchDocument extends JsonObject {
   readonly _attachments?: Readonly<Record<string, { readonly data?: string }>>;
 }
 
-export const isReservedField = (name: string): boolean => name.startsWith('_') || name === VERSION_FIELD;
-
 /** Hashes are in hex in FTL, and in Base64 in CouchDB. */
 export function documentId(namespace: string, key: string): string {
   return isHashedNamespace(namespace) ? Buffer.from(key, 'hex').toString('base64') : key;
-}
-
-/** Why CouchDB cannot store this key, or null. The texts are Go's, because the chaincode receives them. */
-export function keyRefusal(key: string): string | null {
-  if (!key.isWellFormed()) {
-    return `invalid key [${Buffer.from(key).toString('hex')}], must be a UTF-8 string`;
-  }
-  if (key.startsWith('_')) {
-    return `invalid key [${key}], cannot begin with "_"`;
-  }
-  return key === '' ? 'invalid key. Empty string is not supported as a key by couchdb' : null;
-}
-
-/** Like `keyRefusal`, but checks both a key and its value. */
-export function writeRefusal(key: string, value: Uint8Array | null): string | null {
-  const refusal = keyRefusal(key);
-  // Skip parsing unless the value contains `_`, `~` or a backslash. A reserved field name needs one of them, even if it is escaped.
-  if (refusal !== null || value === null || !(value.includes(0x5f) || value.includes(0x7e) || value.includes(0x5c))) {
-    return refusal;
-  }
-  const object = readGoObject(value);
-  const field = object?.error === null ? Object.keys(object.fields).find(isReservedField) : undefined;
-  return field === undefined ? null : `field [${field}] is not valid for the CouchDB state database`;
 }
 
 export interface EncodedDocument {

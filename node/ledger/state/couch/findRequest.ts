@@ -1,7 +1,7 @@
 import { QueryError, type QueryRequest } from '../richQueries.ts';
-import { VERSION_FIELD } from './documents.ts';
-import { type JsonObject, parseKeepingNumbers } from './goJson.ts';
-import { queryError } from './readGoJson.ts';
+import { VERSION_FIELD } from '#fabric/state/couch/refusals.ts';
+import { type JsonObject, parseKeepingNumbers } from '#fabric/state/couch/goJson.ts';
+import { queryError } from '#fabric/state/couch/readGoJson.ts';
 
 /** What CouchDB's `_find` gets for one page of a chaincode's query. @throws QueryError `invalid` */
 export function findRequest({ query, pageSize, bookmark }: QueryRequest): JsonObject {

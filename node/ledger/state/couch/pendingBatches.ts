@@ -1,8 +1,9 @@
 import { Waiters } from '#base/waiters.ts';
-import type { Height } from '../height.ts';
-import type { VersionedValue } from '../stateDatabase.ts';
-import type { StateUpdate, StateUpdates } from '../stateUpdates.ts';
-import { documentId, encodeDocument, isKeptByCouchDb, keyRefusal } from './documents.ts';
+import type { Height } from '#fabric/state/height.ts';
+import type { VersionedValue } from '#fabric/state/stateReader.ts';
+import type { StateUpdate, StateUpdates } from '#fabric/state/stateUpdates.ts';
+import { keyRefusal } from '#fabric/state/couch/refusals.ts';
+import { documentId, encodeDocument, isKeptByCouchDb } from './documents.ts';
 import type { DocumentWrite } from './documentWrites.ts';
 import type { KeyState, StateCache } from './stateCache.ts';
 

@@ -4,7 +4,7 @@ import { deserialize, serialize } from 'node:v8';
 import { crc32 } from 'node:zlib';
 import { constants } from 'node:fs';
 import { syncFolder } from '#base/durableFile.ts';
-import type { Height } from '../height.ts';
+import type { Height } from '#fabric/state/height.ts';
 import type { DocumentWrite } from './documentWrites.ts';
 
 export interface RedoRecord {

@@ -1,4 +1,4 @@
-import { StateError } from '../stateError.ts';
+import { StateError } from '#fabric/state/stateError.ts';
 import type { CouchClient } from './couchClient.ts';
 import { CouchError } from './couchError.ts';
 

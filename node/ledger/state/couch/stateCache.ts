@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
-import type { Height } from '../height.ts';
-import type { VersionedValue } from '../stateDatabase.ts';
+import type { Height } from '#fabric/state/height.ts';
+import type { VersionedValue } from '#fabric/state/stateReader.ts';
 
 /** What the peer knows of a key in CouchDB. */
 export interface KeyState {

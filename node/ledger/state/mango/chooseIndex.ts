@@ -1,5 +1,5 @@
 import { NO_USABLE_INDEX } from '#trace/record/richQuery.ts';
-import { compareKeys } from '../keyOrder.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
 import type { MangoIndex, MangoQuery } from './parseQuery.ts';
 import type { FieldTest, Selector } from './selector.ts';
 import { badRequest, collate } from './values.ts';

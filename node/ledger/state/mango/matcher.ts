@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { RE2JS } from 're2js';
-import { compareKeys } from '../keyOrder.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
 import { asBytes, type FieldTest, type Selector } from './selector.ts';
 import {
   collate,

@@ -1,7 +1,7 @@
 import { CouchError } from '../couch/couchError.ts';
-import { VERSION_FIELD } from '../couch/documents.ts';
+import { VERSION_FIELD } from '#fabric/state/couch/refusals.ts';
 import { findRequest } from '../couch/findRequest.ts';
-import { type JsonObject, writeGoJson } from '../couch/goJson.ts';
+import { type JsonObject, writeGoJson } from '#fabric/state/couch/goJson.ts';
 import type { QueryRequest } from '../richQueries.ts';
 import { parseSelector, type Selector } from './selector.ts';
 import { badRequest, isObject, MAX_DEPTH, pathOf, unsupported } from './values.ts';

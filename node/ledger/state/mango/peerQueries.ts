@@ -1,7 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import { collectionOf } from '../namespaces.ts';
+import { collectionOf } from '#fabric/state/namespaces.ts';
 import type { QueryIndexes, RichQueries } from '../richQueries.ts';
-import type { StateReader } from '../stateDatabase.ts';
+import type { StateReader } from '#fabric/state/stateReader.ts';
 import type { MangoIndex } from './parseQuery.ts';
 
 /** Fabric's default `internalQueryLimit`. */

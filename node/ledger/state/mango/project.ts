@@ -1,4 +1,4 @@
-import type { JsonObject } from '../couch/goJson.ts';
+import type { JsonObject } from '#fabric/state/couch/goJson.ts';
 import { isValue, valueAt } from './values.ts';
 
 /**

@@ -1,12 +1,12 @@
 import { setImmediate } from 'node:timers/promises';
 import { tryParseJson } from '#base/json.ts';
 import { ALL_DOCUMENTS } from '#trace/record/richQuery.ts';
-import { isReservedField } from '../couch/documents.ts';
-import { writeGoJson } from '../couch/goJson.ts';
-import { readGoObject } from '../couch/readGoJson.ts';
-import { compareKeys } from '../keyOrder.ts';
+import { isReservedField } from '#fabric/state/couch/refusals.ts';
+import { writeGoJson } from '#fabric/state/couch/goJson.ts';
+import { readGoObject } from '#fabric/state/couch/readGoJson.ts';
+import { compareKeys } from '#fabric/state/keyOrder.ts';
 import type { QueryMatch, QueryPage, QueryRequest } from '../richQueries.ts';
-import type { StateReader, VersionedEntry } from '../stateDatabase.ts';
+import type { StateReader, VersionedEntry } from '#fabric/state/stateReader.ts';
 import { chooseIndex, type FieldRange, type QueryPlan } from './chooseIndex.ts';
 import { matches } from './matcher.ts';
 import { type MangoIndex, type MangoQuery, parseQuery } from './parseQuery.ts';

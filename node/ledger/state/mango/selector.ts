@@ -1,5 +1,5 @@
 import { RE2JS } from 're2js';
-import { sortedKeys } from '../keyOrder.ts';
+import { sortedKeys } from '#fabric/state/keyOrder.ts';
 import { badRequest, isObject, pathOf, unsupported } from './values.ts';
 
 /** A selector as a tree. Outside `$elemMatch` and similar operators, negations are part of the tests. */

@@ -1,6 +1,6 @@
 import { CouchError } from '../couch/couchError.ts';
-import type { JsonObject } from '../couch/goJson.ts';
-import { sortedKeys } from '../keyOrder.ts';
+import type { JsonObject } from '#fabric/state/couch/goJson.ts';
+import { sortedKeys } from '#fabric/state/keyOrder.ts';
 import { QueryError } from '../richQueries.ts';
 
 /** English has no rules of its own, so this is the root order of ICU, which CouchDB uses. */

@@ -41,6 +41,7 @@ export const ALERT_TITLES: Readonly<Record<string, Template>> = {
   FtlPeerSilentInGossip: ['A peer receives no gossip messages', '节点未收到 gossip 消息'],
   FtlPeerStuck: ['A peer has stopped committing blocks', '节点停止提交区块'],
   FtlProbeFails: ['A node fails a probe', '节点未通过探测'],
+  FtlVerificationFailed: ['The ledger fails verification', '账本未通过验证'],
   FtlRecordsAltered: ['A node’s records were altered', '节点的记录被更改'],
   FtlRecordsDropped: ['Trace records were dropped', '追踪记录丢失'],
   FtlRuleMatched: ['A custom rule has new findings', '自定义规则有新的问题'],
