@@ -83,7 +83,6 @@ export const SLOW: readonly string[] = [
   'app/threads/networkIndexThread.test.ts',
   'collector/collector.test.ts',
   'collector/beats/{beatsSource,hostileSenders,shipping}.test.ts',
-  'collector/blocks/blockSignatures.test.ts',
   'collector/containers/blocks/containerBlocks.test.ts',
   'collector/deliver/deliverSource.test.ts',
   'collector/history/history.test.ts',
