@@ -64,7 +64,7 @@ function readingOptions(options: Options, store: TraceStore): CollectorOptions {
     { ...options, logs, beats: '', otlp: [], inbox: false, contents: [], from: 'beginning' },
     store,
   );
-  const { deadLetters: _deadLetters, lines: _lines, ...reading } = plan.options;
+  const { deadLetters: _deadLetters, lines: _lines, verification: _verification, ...reading } = plan.options;
   return reading;
 }
 
