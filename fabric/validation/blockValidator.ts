@@ -37,8 +37,8 @@ interface WithVerdicts {
 }
 
 /**
- * Fabric's checks of a block, up to the versions that its transactions read (`mvcc/`). A peer commits by them, and `ftl ledger verify`, the
- * collector and evidence files verify by them. Only `judge` needs the earlier blocks.
+ * Fabric's checks of a block, up to the versions that its transactions read (`mvcc/`). A peer commits by them, and `ftl ledger verify` and
+ * the collector verify by them. Only `judge` needs the earlier blocks.
  */
 export class BlockValidator {
   readonly #inFlight: number;

@@ -12,7 +12,7 @@ export async function blockChecks(
   const run = wholeRun(found);
   const isSigned = collected && number > 0 && blocksOf(found.runs).has(number);
   const isDecided = run !== undefined && number <= run.last && !blocksOf(run.doubts).has(number);
-  // An account that is limited to organisations is not told of doubts, and of the faults of hidden transactions.
+  // An account that is limited to organisations sees neither doubts nor the faults of hidden transactions.
   const isWhole = hidden === undefined && (store.visibility?.organizations ?? null) === null;
   const unchecked =
     collected && number === 0 ? ({ state: 'not_checked', reason: 'nobody signs the first block' } as const) : null;

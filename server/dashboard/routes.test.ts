@@ -60,7 +60,9 @@ describe('GET /api/v1/dashboard/reliance', () => {
     const answer = await (await serve()).reliance();
     expect(answersOf(answer)).toMatchObject({ creators: 'yes', policies: 'unknown', ledgers: 'yes' });
     expect(answer).toMatchObject({ verdict: { answer: 'unknown' }, transactions: { count: 6 }, isChecking: false });
-    expect(factsOf(answer, 'policies')).toEqual([expect.stringContaining('were stored without being verified')]);
+    expect(factsOf(answer, 'policies')).toEqual([
+      'mychannel: block 0 and others were stored without being verified. `ftl start` and `ftl serve` verify them if their source is still there. Otherwise import them again.',
+    ]);
   });
 
   it('does not take the blocks of one peer for the ledgers of all', async () => {
@@ -73,7 +75,7 @@ describe('GET /api/v1/dashboard/reliance', () => {
     expect(answersOf(answer)).toMatchObject({ creators: 'unknown', policies: 'unknown' });
   });
 
-  it('names a transaction without a known creator, which is no fault if the network has refused it', async () => {
+  it('names a transaction without a known creator, but does not say No if the network has refused it', async () => {
     const { reliance } = await serve(ledgerWithContents([...LEDGER, { writes: {}, code: 'BAD_CREATOR_SIGNATURE' }]));
     const { verdict, answers } = await reliance();
     expect(verdict.answer).toBe('unknown');
