@@ -1,6 +1,5 @@
-import { X509Certificate } from 'node:crypto';
 import { sha256 } from './envelopes.ts';
-import { patternBlock, signAs } from './patterns.ts';
+import { patternBlock, signWith } from './patterns.ts';
 import { field, get, join, numberField, prefixed, set, varint } from './wire.ts';
 
 export interface Block {
@@ -16,7 +15,7 @@ const asn1 = (tag: number, bytes: Buffer) => join(Buffer.of(tag, bytes.length), 
 /** Links and signs blocks. */
 export class Chain {
   readonly #signatures = patternBlock(5).metadata[0]!;
-  readonly #orderer = new X509Certificate(get(this.#signatures, [2, 1, 1, 2])).subject;
+  readonly #orderer = get(this.#signatures, [2, 1, 1]);
   #previousHash = join();
   #lastConfig = 0;
   height = 0;
@@ -33,9 +32,8 @@ export class Chain {
     this.#previousHash = sha256(header);
     const lastConfig = numberField(1, this.#lastConfig);
     const unsigned = set(this.#signatures, [1, 1], lastConfig);
-    const signature = signAs(this.#orderer, join(get(unsigned, [1]), get(unsigned, [2, 1]), header));
-    const commitHash = field(1, sha256(header, previousHash));
-    const metadata = [set(unsigned, [2, 2], signature), field(1, lastConfig), Buffer.from(codes), join(), commitHash];
+    const signature = signWith(this.#orderer, join(get(unsigned, [1]), get(unsigned, [2, 1]), header));
+    const metadata = [set(unsigned, [2, 2], signature), field(1, lastConfig), Buffer.from(codes), join(), join()];
     return { number, previousHash, dataHash, envelopes, metadata: number === 0 ? patternBlock(0).metadata : metadata };
   }
 

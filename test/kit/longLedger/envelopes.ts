@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
-import { patternBlock } from './patterns.ts';
-import { field, get, join, numberField, set } from './wire.ts';
+import { patternBlock, signWith } from './patterns.ts';
+import { field, fields, get, join, numberField, set } from './wire.ts';
 
 // Paths from the envelope.
 const CHANNEL_HEADER = [1, 1, 1];
@@ -12,7 +12,8 @@ const TIMESTAMP = [3];
 const TX_ID = [5];
 // Paths of field numbers, starting at the ChaincodeActionPayload.
 const INPUT = [1, 1, 1, 3];
-const PROPOSAL_HASH = [2, 1, 1];
+const ENDORSED = [2];
+const RESPONSE = [2, 1];
 const RESULTS = [2, 1, 2, 1];
 
 export const sha256 = (...parts: readonly Buffer[]): Buffer => hash('sha256', join(...parts), 'buffer');
@@ -27,9 +28,15 @@ function transaction(pattern: Buffer, ms: number, action = get(pattern, ACTION))
   const signer = join(field(1, creator), field(2, nonce));
   const txId = sha256(nonce, creator).toString('hex');
   const header = set(set(get(pattern, CHANNEL_HEADER), TIMESTAMP, timestamp(ms)), TX_ID, txId);
-  const hashed = set(action, PROPOSAL_HASH, sha256(header, signer, get(action, [1])));
-  const data = field(1, field(1, signer), field(2, hashed));
-  return set(pattern, [1], join(field(1, field(1, header), field(2, signer)), field(2, data)));
+  const response = set(get(action, RESPONSE), [1], sha256(header, signer, get(action, [1])));
+  const endorsements = fields(get(action, ENDORSED))
+    .filter(({ number }) => number === 2)
+    .map(({ value }) => get(value, [1]))
+    .map((endorser) => field(2, field(1, endorser), field(2, signWith(endorser, join(response, endorser)))));
+  const endorsed = set(action, ENDORSED, join(field(1, response), ...endorsements));
+  const data = field(1, field(1, signer), field(2, endorsed));
+  const payload = join(field(1, field(1, header), field(2, signer)), field(2, data));
+  return join(field(1, payload), field(2, signWith(creator, payload)));
 }
 
 export const genesis = (ms: number): Buffer => dated(recorded(0), ms);

@@ -16,7 +16,7 @@ const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der
 const hasLowS = (signature: Buffer): boolean => signature.readUInt8(5 + signature.readUInt8(3)) <= 32;
 
 /** Signs with the new key of a certificate's subject. */
-export function signAs(subject: string, bytes: Buffer, fits = hasLowS): Buffer {
+function signAs(subject: string, bytes: Buffer, fits = hasLowS): Buffer {
   for (;;) {
     const signature = sign('sha256', bytes, keysOf(subject).privateKey);
     if (fits(signature)) {
@@ -24,6 +24,12 @@ export function signAs(subject: string, bytes: Buffer, fits = hasLowS): Buffer {
     }
   }
 }
+
+const subjectOf = once((pem: string) => new X509Certificate(pem).subject);
+
+/** Signs with the new key of a serialised identity. */
+export const signWith = (identity: Buffer, bytes: Buffer): Buffer =>
+  signAs(subjectOf(get(identity, [2]).toString()), bytes);
 
 /** Keeps the length, so that the messages around the certificate stay as they are. */
 const reissue = once((pem: string) => {

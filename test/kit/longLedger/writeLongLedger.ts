@@ -30,8 +30,8 @@ export interface LongLedger {
  * blocks that define `basic`, blocks of 10 transactions follow evenly: 70 % `CreateAsset`, 30 % `TransferAsset`, 1 % read conflicts. At
  * every length, the last hour has the same times, calls and keys.
  *
- * The hash chain, the transaction IDs and the orderer's signatures are right, and differ between processes. The other signatures and the
- * commit hashes are wrong, so the ledger is of no use for `ftl ledger verify` or evidence files.
+ * The ledger passes verification. Its keys, and so its IDs, differ between processes. It has no commit hashes, and of the later blocks only
+ * the first is valid.
  */
 export function writeLongLedger(folder: string, options: LongLedger): void {
   const { transactions, years = 1, end = LONG_LEDGER_END, lastHour = 1000, fileBytes = 64 * 2 ** 20 } = options;

@@ -5,7 +5,9 @@ const ago = (hours: number): string => new Date(LONG_LEDGER_END - hours * 3_600_
 
 /** The values of the placeholders in braces. `txId` and its parts come from the store. */
 export const VALUES = {
+  end: ago(0),
   hour: ago(1),
+  day: ago(24),
   week: ago(7 * 24),
   month: ago(30 * 24),
   halfYear: ago(180 * 24),
@@ -116,6 +118,7 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
   '/incidents': ['', 'open=true&limit=1000'],
   '/report': ['from={month}', 'from={year}', 'from={month}&channel={channel}&organization={msp}&appendix=true'],
   '/report.html': ['from={month}'],
+  '/dashboard/reliance': ['from={day}&to={end}', 'from={year}&to={end}'],
   '/latency-map': RANGES,
   '/differences': ['state=invalid&from={year}', 'state=invalid&from={hour}', 'endorsedBy={msp}&estimate=true'],
   '/blocks': ['', 'channel=absent'],
@@ -129,7 +132,7 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
   '/networks/search': ['text={idStart}'],
   // This stream never ends, so it is not measured.
   '/live': [],
-  // These routes are not measured, because the ledger has no incident and its signatures are not valid as evidence.
+  // These routes are not measured, because the ledger has no incident, and test/perf/evidenceMemory.ts measures evidence.
   '/incidents/{id}': [],
   '/incidents/{id}/timeline': [],
   '/evidence.zip': [],
