@@ -1,6 +1,7 @@
 import { parentPort } from 'node:worker_threads';
 import { openFileVerifier } from '#collector/verification/fileVerifier.ts';
 import type { Delivered, Verifier, VerifierSetUp } from '#collector/verification/verifierApi.ts';
+import { verifyOnThisThread } from '#fabric/crypto/verify.ts';
 import { emit, serve } from './thread.ts';
 
 // The thread that verifies the blocks of all networks.
@@ -35,4 +36,5 @@ const api = {
 };
 export type VerifierApi = typeof api;
 
+verifyOnThisThread();
 serve(parentPort!, api);

@@ -23,7 +23,7 @@ function withView(delivered: Delivered): Delivered<BlockView> {
   return { ...delivered, block: block instanceof BlockView ? block : BlockView.fromParts(block) };
 }
 
-/** Runs the verifier in the calling thread. Signatures are verified on the thread pool. */
+/** Runs the verifier in the calling thread. */
 export const openFileVerifier: OpenVerifier = async (setUp, fetch) => {
   const verifier = new FileVerifier(setUp, fetch);
   try {

@@ -33,6 +33,14 @@ export function startVerificationThreads(count: number, when: 'now' | 'on_demand
   };
 }
 
+/**
+ * For a thread that does little else. It saves the hand-over to libuv's pool, which costs half as much as a signature, and leaves the pool
+ * to the process's files.
+ */
+export function verifyOnThisThread(): void {
+  threads = { started: null, take: () => null };
+}
+
 /** The number of threads that verify signatures, and the number of signatures that wait for one. */
 export function verificationLoad(): { readonly threads: number; readonly waiting: number } {
   return { threads: threads?.started?.threads ?? 0, waiting: threads?.started?.waiting ?? 0 };
