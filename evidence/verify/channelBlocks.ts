@@ -1,10 +1,10 @@
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
-import { applyRecorded, underEitherRules } from '#fabric/channel/eitherRules.ts';
+import { applyRecorded } from '#fabric/channel/eitherRules.ts';
+import { BlockValidator } from '#fabric/validation/blockValidator.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import { isConfigBlock, transactionsNotWellFormed } from '#fabric/validation/envelopeForm.ts';
 import { olderVerdictText } from '#fabric/validation/ruleSets.ts';
-import { verifyBlockSignatures } from '#fabric/validation/verifyBlock.ts';
 import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
 import type { X509Identity } from '#fabric/msp/x509Identity.ts';
 import { dialectOf, FABRIC_X_REFUSED, likelyDialectOf, SM3_NOT_CHECKED } from '#fabric/protos/blockDialect.ts';
@@ -45,6 +45,7 @@ export class ChannelBlocks {
   readonly checked = new Map<number, CheckedBlock>();
   readonly #report: Report;
   readonly #trust: Trust;
+  readonly #validator = new BlockValidator({ isRecorded: true });
   /** The number of the last configuration block, even if FTL cannot read it. */
   #lastConfig = -1;
   #latest: Configuration | null = null;
@@ -187,9 +188,8 @@ export class ChannelBlocks {
         );
         return null;
       }
-      const verified = await underEitherRules(configuration.bundle, (one) => verifyBlockSignatures(block, one));
-      this.#reportOlderRules(`The set of the orderers' signatures of ${name}`, verified.refusal);
-      const { satisfiedBy } = verified.value;
+      const { satisfiedBy, currentRefusal } = await this.#validator.checkOrderers(block, configuration.bundle);
+      this.#reportOlderRules(`The set of the orderers' signatures of ${name}`, currentRefusal);
       const identities = [...new Set(satisfiedBy.map(({ identity }) => identity))];
       const signers = identities.flatMap((one) => signerOf(one, configuration.bundle, this.#trust) ?? []);
       // A policy may be satisfied without any signature, and "all signers are trusted" would then be vacuously true.

@@ -10,7 +10,7 @@ import {
   transactionChecker,
   uncheckedTransactions,
 } from './checkSignatures.ts';
-import { asRecorded, type BlockResults, olderAcceptance, type OlderVerdict } from './olderVerdicts.ts';
+import { asRecorded, type BlockResults, type OlderVerdict } from './olderVerdicts.ts';
 import { PolicyEvaluator } from './policies/policyEvaluator.ts';
 import { verifyBlockSignatures } from './verifyBlock.ts';
 
@@ -37,8 +37,8 @@ interface WithVerdicts {
 }
 
 /**
- * Fabric's checks of a block, up to the versions that its transactions read (`mvcc/`). A peer commits by them, and `ftl ledger verify` and
- * the collector verify by them. Only `judge` needs the earlier blocks.
+ * Fabric's checks of a block, up to the versions that its transactions read (`mvcc/`). A peer commits by them, and `ftl ledger verify`,
+ * evidence files and the collector verify by them. Only `judge` needs the earlier blocks.
  */
 export class BlockValidator {
   readonly #inFlight: number;
@@ -52,14 +52,19 @@ export class BlockValidator {
     this.#checkTransactions = transactionChecker(inFlight);
   }
 
-  /** @throws CommitError `block_signature` */
-  async checkOrderers(block: BlockView, bundle: ChannelBundle): Promise<PolicyResult & WithVerdicts> {
-    if (!this.#isRecorded) {
-      return { ...(await verifyBlockSignatures(block, bundle)), verdicts: [] };
-    }
-    const { value, refusal } = await underEitherRules(bundle, (one) => verifyBlockSignatures(block, one));
-    const what = "the set of its orderers' signatures is";
-    return { ...value, verdicts: refusal === null ? [] : [olderAcceptance(block.number, what, refusal)] };
+  /**
+   * @returns with `currentRefusal`, why the current rules refuse signatures that older ones accept
+   * @throws CommitError `block_signature`
+   */
+  async checkOrderers(
+    block: BlockView,
+    bundle: ChannelBundle,
+  ): Promise<PolicyResult & { readonly currentRefusal: Error | null }> {
+    const check = (rules: ChannelBundle) => verifyBlockSignatures(block, rules);
+    const { value, refusal } = this.#isRecorded
+      ? await underEitherRules(bundle, check)
+      : { value: await check(bundle), refusal: null };
+    return { ...value, currentRefusal: refusal };
   }
 
   /** The form and the signatures of each transaction. @throws CommitError `beyond_limits` */

@@ -177,7 +177,12 @@ export class BlockPipeline {
       // Skip the signatures of a genesis block. It has none, so its source must be trusted.
       view.number === 0
         ? []
-        : timed(durations, 'verify', async () => (await this.#validator.checkOrderers(view, bundle)).verdicts),
+        : timed(durations, 'verify', async () => {
+            const { currentRefusal: refusal } = await this.#validator.checkOrderers(view, bundle);
+            return refusal === null
+              ? []
+              : [olderAcceptance(view.number, "the set of its orderers' signatures is", refusal)];
+          }),
     ]);
     checks.catch(() => {});
     return { received, isConfig: isConfigBlock(view), bundle, durations, checks };
