@@ -1,6 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { formatAddress, parseAddress } from '#base/settings/elasticsearchAddress.ts';
+import { sha256Hex } from '#base/sha256.ts';
 import { ConfigError } from './loadOptions.ts';
 
 const addressOf = (store: string) => parseAddress(store, (message) => new ConfigError(message));
@@ -42,7 +43,7 @@ export function isSameStore(one: string, other: string): boolean {
 }
 
 /** The file of a store, or each of its nodes with its prefix. */
-export function placesOf(store: string): string[] {
+function placesOf(store: string): string[] {
   const file = sqliteFile(store);
   if (file === ':memory:') {
     return [];
@@ -57,3 +58,6 @@ export function placesOf(store: string): string[] {
   const { nodes, cloudId, prefix } = addressOf(store);
   return (cloudId === null ? nodes : [cloudId]).map((node) => `${node}/${prefix}`);
 }
+
+/** Names the files that belong to a store in Elasticsearch, because services of different stores may share a data folder. */
+export const digestOfStore = (store: string): string => sha256Hex(placesOf(store).toSorted().join()).slice(0, 16);

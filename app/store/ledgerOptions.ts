@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
 import type { Options } from '#app/config/options.ts';
 import { readEntries } from '#app/config/readEntries.ts';
-import { placesOf } from '#app/config/storeUrl.ts';
-import { sha256Hex } from '#base/sha256.ts';
+import { digestOfStore } from '#app/config/storeUrl.ts';
 import { AssetEntry } from '#ledger/assets/mapping.ts';
 import { IndexFolder, type IndexPlace } from '#store/ledgerIndex/files/indexFolder.ts';
 import type { LedgerIndexOptions } from '#store/ledgerIndex/ledgerIndexes.ts';
@@ -15,8 +14,7 @@ export function ledgerPlace(options: Pick<Options, 'store' | 'networkFolder'>): 
   if (file !== null) {
     return { storeFile: file === ':memory:' ? null : file };
   }
-  // Servers of different stores may share a data folder.
-  const name = sha256Hex(placesOf(options.store).toSorted().join()).slice(0, 16);
+  const name = digestOfStore(options.store);
   return { folder: resolve(storeFolder(options), 'elasticsearch-ledger', name) };
 }
 

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { StorePlace } from '#app/config/options.ts';
-import { placesOf } from '#app/config/storeUrl.ts';
-import { sha256Hex } from '#base/sha256.ts';
+import { digestOfStore } from '#app/config/storeUrl.ts';
 import { sqliteFileOf, storeFolder } from './configuredStore.ts';
 
 /**
@@ -14,8 +13,7 @@ export function verifierPath(options: StorePlace, isCommand = false): string | n
   if (file !== null) {
     return file === ':memory:' ? null : resolve(`${file}-verifier`);
   }
-  // Collectors of different stores may share a data folder.
-  const name = sha256Hex(placesOf(options.store).toSorted().join()).slice(0, 16);
+  const name = digestOfStore(options.store);
   return isCommand && !existsSync(storeFolder(options))
     ? null
     : resolve(storeFolder(options), `elasticsearch-${name}-verifier`);

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { sleep } from '#base/clock.ts';
-import { Database, TEMPORARY } from '#store/sqlite/database/database.ts';
+import { Database, sqliteCodeOf, TEMPORARY } from '#store/sqlite/database/database.ts';
 
 /** The file is a cache. A release with other tables or rules raises this number, and verifies the blocks again. */
 const VERSION = 1;
@@ -21,8 +21,6 @@ const SCHEMA = `
     PRIMARY KEY (namespace, key)) WITHOUT ROWID;
   CREATE TABLE fault (key INTEGER PRIMARY KEY AUTOINCREMENT, id TEXT UNIQUE, time INTEGER, record TEXT);
   PRAGMA user_version = ${VERSION}`;
-
-const sqliteCodeOf = (error: unknown): number => ((error as { errcode?: number } | null)?.errcode ?? 0) & 0xff;
 
 /** `SQLITE_CORRUPT` and `SQLITE_NOTADB`. */
 export const isDamage = (error: unknown): boolean =>

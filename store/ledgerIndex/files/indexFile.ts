@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { tryOr } from '#base/tryOr.ts';
 import { add } from '#ledger/tables/decimal.ts';
 import { indexError, StoreError } from '../../errors.ts';
-import { asStoreError, Database, type Row, TEMPORARY } from '../../sqlite/database/database.ts';
+import { asStoreError, Database, type Row, sqliteCodeOf, TEMPORARY } from '../../sqlite/database/database.ts';
 import { temporaryFolderOfSqlite } from '../../sqlite/database/fileFormat.ts';
 import { ATTEMPTS_SUFFIX } from '../attempts.ts';
 import { beginLongStep, isBrief } from '../briefSteps.ts';
@@ -25,11 +25,6 @@ const HARMLESS_BYTES = 32 << 20;
 /** `SQLITE_CORRUPT`, `SQLITE_NOTADB`, and `SQLITE_CONSTRAINT`, which shows that tables and their indexes disagree. */
 const DAMAGE: ReadonlySet<number> = new Set([11, 26, 19]);
 const FULL = 13;
-
-function sqliteCodeOf(error: unknown): number {
-  const { errcode } = (error ?? {}) as { errcode?: unknown };
-  return typeof errcode === 'number' ? errcode & 0xff : 0;
-}
 
 const identityOf = (path: string): number | null => tryOr(() => statSync(path).ino, null);
 

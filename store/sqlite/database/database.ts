@@ -356,8 +356,7 @@ export function readableLocation(path: string, timeout = BUSY_TIMEOUT_MS): strin
     db.prepare('PRAGMA schema_version').get();
     return path;
   } catch (error) {
-    const { errcode } = error as { errcode?: unknown };
-    if (typeof errcode !== 'number' || !CANNOT_MAKE_FILES.has(errcode & 0xff)) {
+    if (!CANNOT_MAKE_FILES.has(sqliteCodeOf(error))) {
       throw error;
     }
   } finally {
@@ -383,6 +382,12 @@ function makeFolderOf(path: string): void {
   }
 }
 
+/** SQLite's primary result code; 0 for any other error. */
+export function sqliteCodeOf(error: unknown): number {
+  const { errcode } = (error ?? {}) as { errcode?: unknown };
+  return typeof errcode === 'number' ? errcode & 0xff : 0;
+}
+
 /** `SQLITE_READONLY` and `SQLITE_CANTOPEN`. The code depends on whether the medium or the folder's mode prevents the write. */
 const CANNOT_MAKE_FILES: ReadonlySet<number> = new Set([8, 14]);
 
@@ -403,8 +408,7 @@ const MAY_LACK_ROOM: ReadonlySet<number> = new Set([10, 14]);
 
 /** Null unless a full disk or a quota has caused an error of the system or of SQLite. */
 export function noRoomError(error: unknown, path: string): StoreError | null {
-  const { errcode } = error as { errcode?: unknown };
-  const isVague = typeof errcode === 'number' && MAY_LACK_ROOM.has(errcode & 0xff) && isFile(path);
+  const isVague = MAY_LACK_ROOM.has(sqliteCodeOf(error)) && isFile(path);
   const reason = isVague ? probeRoom(dirname(path)) : noRoomReason(error);
   return reason === null
     ? null
@@ -420,8 +424,7 @@ export function asStoreError(error: unknown, path: string, otherwise: StoreError
   if (noRoom !== null) {
     return noRoom;
   }
-  const number = (error as { errcode?: unknown }).errcode;
-  const known = typeof number === 'number' ? CODES[number & 0xff] : undefined;
+  const known = CODES[sqliteCodeOf(error)];
   const text = textOfError(error);
   if (known === undefined) {
     return new StoreError(otherwise, `${path}: ${text}`, { cause: error });
