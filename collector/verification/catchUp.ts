@@ -4,6 +4,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import { readHistory } from '#trace/checkpoints/history.ts';
 import { importedPaths } from '#trace/checkpoints/importedPaths.ts';
 import type { WholeReader } from '#trace/reader.ts';
+import { alteredBlocks } from '#trace/verification/standingFaults.ts';
 import { asStored } from './asStored.ts';
 import { FileCopies } from './fileCopies.ts';
 import type { ReadableCopy } from './readableCopy.ts';
@@ -143,6 +144,11 @@ export class CatchUp implements AsyncDisposable {
     }
   }
 
+  /** Call it when the verifier has lost blocks, which files may have gained since the last search. */
+  forgetSearches(): void {
+    this.#sought.clear();
+  }
+
   /** Null if no source can deliver the block now. */
   async fetch(channel: string, number: number): Promise<Delivered<BlockView> | null> {
     const fromKnown = async () => {
@@ -168,12 +174,14 @@ export class CatchUp implements AsyncDisposable {
     return [...this.#entries.values()].filter(({ copy }) => copy.channel === channel);
   }
 
-  /** The blocks that the verifier has not seen in this copy, and those that it wants next. */
-  #waiting({ copy, spent }: Entry): NumberRanges {
+  /** The blocks that the verifier has not seen in this copy, those that it wants next, and those that may have been repaired. */
+  #waiting({ copy, isFile, spent }: Entry): NumberRanges {
     const report = this.#reports.get(copy.channel);
     const due = new NumberRanges(copy.due()).without(spent.ranges);
     const waiting = due.without(report?.results.copies.find(({ name }) => name === copy.copy)?.examined ?? []);
     report?.wanted.filter((number) => due.has(number)).forEach((number) => waiting.add(number));
+    const altered = isFile || report === undefined ? [] : alteredBlocks(report.results, copy.copy).ranges;
+    due.within(altered).ranges.forEach((range) => waiting.add(...range));
     return waiting;
   }
 

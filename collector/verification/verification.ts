@@ -8,7 +8,6 @@ import { untilTick } from '#base/ticks.ts';
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import { CHANNEL_ID } from '#fabric/blockFiles/channelId.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
 import {
   readVerification,
   storedVerifiers,
@@ -18,10 +17,11 @@ import {
 import type { StoredRecord } from '#trace/record/record.ts';
 import { type Ledger, LedgerReader } from '../history/ledger.ts';
 import type { CheckpointSource } from '../pipeline/batcher.ts';
+import { BATCH_BYTES, BlockQueue, type QueueItem } from './blockQueue.ts';
 import { CatchUp, type ChannelReport, collectedBlocks, isFailing, type VerifiedStore } from './catchUp.ts';
+import { Expiry } from './expiry.ts';
 import { ledgerCopy } from './fileCopies.ts';
-import { bytesOf } from './readableCopy.ts';
-import type { Damage, Delivered, OpenVerifier, Verifier, VerifierReport } from './verifierApi.ts';
+import type { Delivered, OpenVerifier, Verifier, VerifierReport } from './verifierApi.ts';
 
 export interface VerificationOptions {
   /** The verifier's file; null for one that ends with the process. */
@@ -40,17 +40,10 @@ export interface VerificationModules {
   readonly clock: () => number;
 }
 
-interface Queued {
-  readonly item: Delivered<BlockView> | Damage;
-  readonly bytes: number;
-  readonly at: number;
-}
-
-/** About 500 ordinary transactions. */
-const BATCH_BYTES = 2 << 20;
-const QUEUE_BYTES = 4 * BATCH_BYTES;
 const RETRY = { firstMs: 1000, maxMs: MINUTE_MS };
 const RETRY_LOOK_MS = 1000;
+/** The records of a dropped block may reach the store this much later. */
+const STORING_MS = MINUTE_MS;
 /** The verifier and its thread end after this long without a block. */
 const IDLE_MS = 10 * MINUTE_MS;
 
@@ -67,19 +60,14 @@ export class Verification {
   readonly #marks = new Map<string, CheckpointSource>();
   /** The last block that each followed ledger has passed, and how many it has left to the catch-up. */
   readonly #positions = new Map<string, { readonly channel: string; last: number; left: number }>();
-  /** The first ones are being verified. */
-  #queue: Queued[] = [];
-  #queuedBytes = 0;
-  #room: PromiseWithResolvers<void> | undefined;
+  readonly #queue = new BlockQueue();
+  readonly #expiry: Expiry;
   #verifier: Verifier | null = null;
   #id = '';
   #usedAt = 0;
-  #tidiedAt = -Infinity;
-  #expiredBefore = -Infinity;
-  /** Since the last expiry. Blocks may be older than the retention time when they are verified. */
-  #hasVerified = false;
   #mayLookAtStore = false;
-  #hasLookedAtStore = false;
+  /** Null once the store has shown all that it has. */
+  #looksAtStoreUntil: number | null = 0;
   #settled: PromiseWithResolvers<void> | undefined;
   #wake = new AbortController();
   #running: Promise<void> | undefined;
@@ -88,6 +76,7 @@ export class Verification {
     this.#options = options;
     this.#modules = modules;
     this.#catchUp = new CatchUp(modules.store, options.blockPaths ?? [], this.#reports, this.#stop.signal);
+    this.#expiry = new Expiry(modules.store, async (before) => this.#store(await (await this.#open()).expire(before)));
   }
 
   /** Whether nothing waits that can be verified now. */
@@ -98,7 +87,7 @@ export class Verification {
   /** For a source that can be read again. If the verifier is behind, the block is left to the catch-up. */
   offer(item: Delivered<BlockView>): void {
     const position = this.#positions.get(`${item.channel} ${item.copy}`);
-    const isLeft = this.#queuedBytes > QUEUE_BYTES || (position?.left ?? 0) > 0;
+    const isLeft = this.#queue.isFull || (position?.left ?? 0) > 0;
     if (position !== undefined) {
       Object.assign(position, { last: item.block.number, left: position.left + Number(isLeft) });
     }
@@ -110,9 +99,9 @@ export class Verification {
   }
 
   /** Like `offer`, but waits for room. */
-  async take(item: Delivered<BlockView> | Damage): Promise<void> {
-    while (this.#queuedBytes > QUEUE_BYTES && !this.#stop.signal.aborted) {
-      await (this.#room ??= Promise.withResolvers()).promise;
+  async take(item: QueueItem): Promise<void> {
+    while (this.#queue.isFull && !this.#stop.signal.aborted) {
+      await this.#queue.room;
     }
     this.#add(item);
   }
@@ -127,10 +116,7 @@ export class Verification {
     const position = { channel, last, left: 0 };
     this.#positions.set(`${channel} ${copy}`, position);
     const due = () => {
-      const queued = this.#queue.find(
-        ({ item }) => item.copy === copy && item.channel === channel && 'taking' in item && item.taking !== 'context',
-      );
-      const until = queued !== undefined && 'block' in queued.item ? queued.item.block.number - 1 : position.last;
+      const until = (this.#queue.firstOf(channel, copy) ?? position.last + 1) - 1;
       return new NumberRanges([[first, until]]).without(leftOut()).ranges;
     };
     this.#catchUp.add(
@@ -161,7 +147,7 @@ export class Verification {
     const hasBacklog = !this.caughtUp;
     this.#stop.abort();
     this.#wake.abort();
-    this.#room?.resolve();
+    this.#queue.drop(0);
     await this.#running;
     await this.#modules.save([], hasBacklog ? [...this.#marks.values()] : []);
     await this.#close();
@@ -170,11 +156,9 @@ export class Verification {
   }
 
   /** A damaged block may name any text as its channel. */
-  #add(item: Queued['item']): void {
+  #add(item: QueueItem): void {
     if (CHANNEL_ID.test(item.channel)) {
-      const bytes = 'block' in item ? bytesOf(item.block) : 0;
-      this.#queue.push({ item, bytes, at: this.#modules.clock() });
-      this.#queuedBytes += bytes;
+      this.#queue.add(item, this.#modules.clock());
       this.#begin(item.channel);
     }
   }
@@ -200,31 +184,30 @@ export class Verification {
           this.#modules.logger.warn({ reason: textOfError(error) }, 'failed to verify blocks, retrying');
         }
         await this.#close();
-        this.#drop(this.#queue.length);
-        this.#hasLookedAtStore = false;
-        // Sources must not wait for a verifier that fails.
-        for (
-          const until = performance.now() + backoffDelay(failures++, RETRY);
-          performance.now() < until && !signal.aborted;
-        ) {
-          this.#wake = new AbortController();
-          this.#drop(this.#queue.length);
-          this.#settle();
-          await sleep(until - performance.now(), this.#wake.signal);
-        }
+        await this.#pause(backoffDelay(failures++, RETRY));
       }
     }
   }
 
+  /** Sources must not wait for a verifier that fails, so a full queue is dropped, and its blocks are read again afterwards. */
+  async #pause(ms: number): Promise<void> {
+    for (const until = performance.now() + ms; performance.now() < until && !this.#stop.signal.aborted; ) {
+      this.#wake = new AbortController();
+      if (this.#queue.isFull) {
+        this.#queue.drop();
+      }
+      this.#settle();
+      await sleep(until - performance.now(), this.#wake.signal);
+    }
+    this.#looksAtStoreUntil = performance.now() + STORING_MS;
+    this.#catchUp.forgetSearches();
+  }
+
   /** Returns whether it has done anything. */
   async #step(): Promise<boolean> {
-    if (this.#queue.length > 0) {
-      let bytes = 0;
-      const count = 1 + this.#queue.findIndex((one) => (bytes += one.bytes) > BATCH_BYTES) || this.#queue.length;
-      await this.#verify(
-        this.#queue.slice(0, count).map(({ item }) => item),
-        count,
-      );
+    if (!this.#queue.isEmpty) {
+      const batch = this.#queue.batch();
+      await this.#verify(batch, batch.length);
     } else if (this.#id === '' && this.#catchUp.needs().length > 0) {
       await this.#verify([]);
     }
@@ -245,11 +228,11 @@ export class Verification {
         });
       return true;
     }
-    if (this.#queue.length === 0) {
+    if (this.#queue.isEmpty) {
       this.#positions.forEach((position) => (position.left = 0));
       await this.#searchFiles();
     }
-    return this.#queue.length > 0 || this.#catchUp.needs().some((one) => !isFailing(one));
+    return !this.#queue.isEmpty || this.#catchUp.needs().some((one) => !isFailing(one));
   }
 
   async #searchFiles(): Promise<void> {
@@ -257,7 +240,7 @@ export class Verification {
     const lacking = new Map(
       Array.from(this.#reports, ([name, { wanted }]) => [name, new NumberRanges(wanted.map((one) => [one, one]))]),
     );
-    if (this.#mayLookAtStore && !this.#hasLookedAtStore) {
+    if (this.#mayLookAtStore && this.#looksAtStoreUntil !== null) {
       const stored = await readVerification(store);
       for (const { channel } of await store.channels()) {
         const { copies = [], runs = [] } =
@@ -269,36 +252,26 @@ export class Verification {
           blocks.add(...range),
         );
       }
-      this.#hasLookedAtStore = true;
+      this.#looksAtStoreUntil = performance.now() < this.#looksAtStoreUntil ? this.#looksAtStoreUntil : null;
     }
     await this.#catchUp.searchFiles(lacking);
   }
 
-  /** Follows the store's retention, which any process may apply. */
   async #tidy(): Promise<void> {
-    const { store, clock } = this.#modules;
-    if (clock() - this.#tidiedAt < MINUTE_MS / 2 || !(this.#mayLookAtStore || this.#id !== '')) {
-      return;
-    }
-    this.#tidiedAt = clock();
-    const before = await readRetentionMark(store);
-    if (
-      before > -Infinity &&
-      (before > this.#expiredBefore || this.#hasVerified) &&
-      (await storedVerifiers(store)).size > 0
-    ) {
-      await this.#store(await (await this.#open()).expire(before));
-      [this.#expiredBefore, this.#hasVerified] = [before, false];
+    const { clock } = this.#modules;
+    if (this.#mayLookAtStore || this.#id !== '') {
+      await this.#expiry.follow(clock());
     }
     if (clock() - this.#usedAt > IDLE_MS && this.#options.path !== null) {
       await this.#close();
     }
   }
 
-  async #verify(items: readonly Queued['item'][], queued = 0): Promise<void> {
+  async #verify(items: readonly QueueItem[], queued = 0): Promise<void> {
     const report = await (await this.#open()).take(items);
-    this.#drop(queued);
-    [this.#usedAt, this.#hasVerified] = [this.#modules.clock(), true];
+    this.#queue.drop(queued);
+    this.#usedAt = this.#modules.clock();
+    this.#expiry.noteVerified();
     await this.#store(report);
   }
 
@@ -343,18 +316,12 @@ export class Verification {
   }
 
   #backlogOf(channel: string): VerificationMark['backlog'] {
-    const queued = this.#queue.filter(({ item }) => item.channel === channel);
+    const queued = this.#queue.of(channel);
     const need = this.#catchUp.needs().find((one) => one.entry.copy.channel === channel && !isFailing(one));
     const left = [...this.#positions.values()].filter((one) => one.channel === channel).map((one) => one.left);
     const earlier = need?.blocks ?? (queued.length === 0 ? 0 : Math.max(0, ...left));
     const blocks = queued.length + earlier;
     return blocks === 0 || this.#stop.signal.aborted ? null : { blocks, since: earlier === 0 ? queued[0]!.at : 0 };
-  }
-
-  #drop(count: number): void {
-    this.#queuedBytes -= this.#queue.splice(0, count).reduce((sum, { bytes }) => sum + bytes, 0);
-    this.#room?.resolve();
-    this.#room = undefined;
   }
 
   #settle(): void {

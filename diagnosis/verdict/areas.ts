@@ -9,6 +9,8 @@ import { currentCertificates } from '#trace/topology/certificates.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import { faultText } from '#trace/verification/faultText.ts';
+import { standingFaults } from '#trace/verification/standingFaults.ts';
 import type { Call, VerdictEvidence } from './evidence.ts';
 import { AREA_TEXTS as TEXTS } from './texts.ts';
 import { AFTERMATH_MS, CURRENT_MS, isInIncident } from './unrecognizedErrors.ts';
@@ -172,8 +174,24 @@ function reportedOffline({ nodes, report }: VerdictEvidence) {
   return complaint && { by: { node: complaint.node }, node: { node: complaint.other! } };
 }
 
+export function failedVerification({ verification = [] }: VerdictEvidence): Judged | null {
+  for (const found of verification) {
+    const [span] = standingFaults(found);
+    if (span !== undefined) {
+      const summary = TEXTS.failedCheck({ channel: found.channel, block: span.first });
+      const hint = paragraph(faultText(span.first, span.fault), TEXTS.failedCheckHint());
+      return { state: 'incident', summary, hint };
+    }
+  }
+  return null;
+}
+
 function judgeLedgers(evidence: VerdictEvidence): Judged {
   const { ledgers } = evidence;
+  const failed = failedVerification(evidence);
+  if (failed !== null) {
+    return failed;
+  }
   const different = ledgers.filter(({ conflict }) => conflict !== null);
   const forked = different.find(({ conflict }) => conflict?.severalNetworks === false);
   if (forked?.conflict != null) {

@@ -5,6 +5,7 @@ import type { ExpiryBatch } from '../configuration/expiry/expiry.ts';
 import type { NetworkFinding } from '../configuration/networkFinding.ts';
 import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
+import type { ChannelVerification } from '#trace/checkpoints/verificationMarks.ts';
 import type { Lag } from '#trace/lagSchema.ts';
 import type { ProbedNode } from '#trace/record/probe.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -63,6 +64,7 @@ export interface VerdictEvidence {
   readonly nodes: readonly NodeSummary[];
   readonly leaders: readonly LeaderTerm[];
   readonly ledgers: readonly LedgerComparison[];
+  readonly verification?: readonly ChannelVerification[];
   readonly certificates: readonly Certificate[];
   /** The certificates in use that expire within about a month, or have just expired. */
   readonly expiries?: readonly ExpiryBatch[];

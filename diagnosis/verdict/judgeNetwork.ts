@@ -8,7 +8,7 @@ import { nodeList } from '../signals/seen.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { judgeAreas, type JudgedArea } from './areas.ts';
+import { failedVerification, judgeAreas, type JudgedArea } from './areas.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { type ExplainedError, explainedErrors } from './explainedErrors.ts';
 import { isStopped } from './isStopped.ts';
@@ -67,7 +67,9 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
       ? withoutRecords(evidence)
       : conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), inconclusive);
   const defect = report.failedChecks && TEXTS.failedChecks({ checks: [...report.failedChecks.keys()].join(', ') });
-  const notes = [...noticeTexts(notices), ...ambiguousZones(evidence)];
+  // An incident takes the headline, and may take the area of the ledgers.
+  const altered = open.length === 0 ? null : failedVerification(evidence);
+  const notes = [...(altered?.hint ? [altered.hint] : []), ...noticeTexts(notices), ...ambiguousZones(evidence)];
   const doubt = stale?.detail ?? (defect && TEXTS.incomplete());
   return {
     ...(defect && conclusion.state === 'ok' ? unknown(TEXTS.incomplete(), null) : conclusion),

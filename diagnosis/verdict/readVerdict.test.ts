@@ -7,6 +7,7 @@ import { readVerdict } from './readVerdict.ts';
 
 const NOW = 9_000_000;
 const EMPTY = {
+  verification: [],
   incidents: { at: isoOf(NOW), isLive: false, incidents: [] },
   lag: null,
   heartbeats: new Map(),

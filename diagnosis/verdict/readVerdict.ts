@@ -6,6 +6,7 @@ import { readExpiries } from '../configuration/expiry/expiryBatches.ts';
 import { HEARTBEAT_PREFIX, readHeartbeats, STOPPED_AFTER_MS } from '#trace/checkpoints/heartbeats.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import { isLimited } from '#trace/reader.ts';
+import { verificationOf } from '#trace/verification/shownVerification.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
 import { withoutNotices } from '../incidents/notices.ts';
 import { type CountProposals, readCalls, readProposals } from './chaincodeCalls.ts';
@@ -53,6 +54,7 @@ export async function readVerdict(
     nodes,
     leaders,
     ledgers,
+    verification: await verificationOf(store),
     certificates,
     expiries: await readExpiries(store, now, { nodes, certificates }),
     configurationFindings: await checkConfiguration(store, now),

@@ -10,7 +10,7 @@ import { omissionText } from '../tables/omissionText.ts';
 const TEXTS = defineTexts('certainty', {
   cannotTell: ['Cannot tell, because {reasons}.', '无法判断，因为{reasons}。'],
   indexing: ['FTL is still reading the ledger', '账本仍在读取中'],
-  blocks: ['some blocks were not collected', '部分区块未被收集'],
+  blocks: ['some blocks are missing or were refused', '部分区块缺失或已被拒收'],
   retention: ['retention has deleted blocks', '部分区块已因超过保留期而删除'],
   contents: ['the contents of some transactions are missing', '部分交易的内容缺失'],
   unvalidated: ['some validation codes are unknown', '部分验证码未知'],

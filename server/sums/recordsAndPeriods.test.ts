@@ -207,7 +207,9 @@ it('says that it cannot tell for a period in a gap, even if the next block is ba
     expect((await sums(`${period}&${query}`)).omissions).toContainEqual({ kind: 'blocks', count: 1 });
     expect((await sums(`from=${day(7)}&${query}`)).omissions).toEqual([]);
   }
-  expect(await text(`sums.csv?${period}&sum=v`)).toContain('Cannot tell, because some blocks were not collected');
+  expect(await text(`sums.csv?${period}&sum=v`)).toContain(
+    'Cannot tell, because some blocks are missing or were refused',
+  );
   expect(await text(`events.csv?from=${day(9)}`)).toContain('Cannot tell, because the collected ledger ends');
   expect(await text(`state.csv?chaincode=basic&time=${day(2)}`)).toMatch(/"Dated by".*\r\nk1,.*,1,clients,\r\n$/);
 });

@@ -1,6 +1,10 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
+import type { Reliance } from '#server/dashboard/schemas.ts';
+import { spawnServing } from '../kit/processes/servingFtl.ts';
+import { ALWAYS } from '../kit/verification/ledgers.ts';
 import { deploy, invoke, joinOrderer, joinPeers, query } from './channel.ts';
 import { type Environment, GoTools } from './goTools.ts';
 import type { Maker } from './interopLayout.ts';
@@ -34,6 +38,8 @@ const QUICK: Environment = {
 const OTHERS = { sent: 3, kept: 0 };
 /** These peers rely on reconciliation for private data that endorsers did not send them. */
 const RECONCILING: ReadonlySet<string> = new Set([GO1, OURS2]);
+
+const PATIENTLY = { timeout: 30_000, interval: 250 };
 
 const releases = await GoTools.all();
 
@@ -76,6 +82,26 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
     it.each(PEERS)('lets the other peers pull private data from %s at commit or later', async (endorser) => {
       await setDetails(network, endorser, 'kept');
       await expect.poll(() => detailsAt(network, 'kept')).toEqual(PEERS.map(() => `of ${endorser}`));
+    });
+
+    it('passes the verification of an FTL that follows all four peers', async () => {
+      const { folder } = network;
+      const [{ fallbacks, ...first }] = parse(readFileSync(folder.deliver, 'utf8')).deliver;
+      const deliver = [first, ...(fallbacks as object[]).map((one) => Object.assign({}, first, one))];
+      writeFileSync(folder.deliver, stringify({ deliver }));
+      const ftl = spawnServing(['start', '--deliver', folder.deliver, '--store', `sqlite:${network.file('ftl.db')}`], {
+        cwd: folder.path,
+      });
+      stack.defer(async () => void (await ftl.end()));
+      const get = async (path: string) => (await fetch((await ftl.url) + path)).text();
+      const reliance = async () =>
+        JSON.parse(await get(`/api/v1/dashboard/reliance?${new URLSearchParams({ ...ALWAYS })}`)) as Reliance;
+      const height = async () => Number(/^ftl_verification_height.* (\d+)$/m.exec(await get('/metrics'))?.[1]);
+      await expect.poll(reliance, PATIENTLY).toMatchObject({ verdict: { answer: 'yes' } });
+      const before = await height();
+      await setDetails(network, GO1, 'sent');
+      await expect.poll(height, PATIENTLY).toBeGreaterThan(before);
+      await expect.poll(reliance, PATIENTLY).toMatchObject({ verdict: { answer: 'yes' } });
     });
   },
 );

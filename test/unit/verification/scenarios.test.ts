@@ -8,6 +8,7 @@ import { type CollectorOptions, startCollector } from '#collector/collector.ts';
 import { timeOf } from '#collector/history/ledger.ts';
 import { openFileVerifier } from '#collector/verification/fileVerifier.ts';
 import type { OpenVerifier } from '#collector/verification/verifierApi.ts';
+import { readVerdict } from '#diagnosis/verdict/readVerdict.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
 import { applyRetention } from '#store/applyRetention.ts';
@@ -28,6 +29,7 @@ import {
 import { dayOf, OwnLedger } from '#test/kit/verification/ownLedger.ts';
 import { importedPathMarks } from '#trace/checkpoints/importedPaths.ts';
 import { readVerification } from '#trace/checkpoints/verificationMarks.ts';
+import { english } from '#trace/texts/render.ts';
 import { CHANNEL, MAJORITY, org1, org2, stranger } from '../commitNetwork.ts';
 
 let store: TraceStore;
@@ -85,6 +87,44 @@ describe('a failed check', () => {
     expect((await store.block(CHANNEL, 4))!.faults).toMatchObject([
       { kind: 'code', tx: { expected: 'ENDORSEMENT_POLICY_FAILURE' } },
     ]);
+  });
+
+  it('makes the status red until the source delivers the block intact', async () => {
+    const { blocks } = new OwnLedger().calls(4, 'value');
+    const status = async () => {
+      const { state, headline } = await readVerdict(store);
+      return [state, english(headline)];
+    };
+    const whole = ledgerBytes(blocks);
+    const edited = Buffer.from(whole);
+    edited.write('V', whole.indexOf('value'));
+    const run = async (bytes: Buffer) => {
+      const collector = await collect({
+        blocks: [writeLedger(`${folder}/peer0`, bytes), writeLedger(`${folder}/peer1`, whole)],
+      });
+      await collector.untilCaughtUp();
+      await collector.stop();
+    };
+    await run(edited);
+    expect(await status()).toEqual(['incident', 'Block 2 of own has failed verification']);
+    await run(edited);
+    expect((await status())[0]).toBe('incident');
+    await run(whole);
+    expect((await status())[0]).toBe('unknown');
+    expect((await answersOf(store)).ledgers).toBe('no');
+  });
+
+  it('leaves the status alone once an altered file is far behind, but not if the rules were broken', async () => {
+    const ledger = new OwnLedger().calls(2);
+    const unsigned = ledger.blocks[2]!.withMetadata(ledger.blocks[2]!.metadata.with(0, ledger.blocks[3]!.metadata[0]!));
+    await importInto(store, [writeBlockFiles(`${folder}/mail`, [...ledger.blocks.slice(0, 2), unsigned])], verifier());
+    expect((await traceOf(unsigned)).findings.map(({ code }) => code)).toContain('block_signature_invalid');
+    await importLedger(ledger.blocks);
+    expect((await readVerdict(store)).state).toBe('incident');
+    await importLedger(ledger.calls(100).blocks);
+    expect((await readVerdict(store)).state).toBe('unknown');
+    await importLedger(ledger.call(put('k'), { endorsers: [org1.node] }).calls(100).blocks);
+    expect((await readVerdict(store)).state).toBe('incident');
   });
 
   it('is only a note in other periods', async () => {
@@ -303,6 +343,30 @@ describe('a followed ledger', () => {
     gate.resolve();
     await collector.untilCaughtUp();
     expect(await answersOf(store)).toMatchObject({ coverage: 'yes', policies: 'yes' });
+  });
+
+  it('is verified from single files that arrived during two failures of the verifier', async () => {
+    const large = new OwnLedger().calls(9, 'v'.repeat(2_500_000)).blocks;
+    let isBroken = false;
+    let failures = 0;
+    const flaky: OpenVerifier = async (setUp, fetch) => {
+      const real = await openFileVerifier(setUp, fetch);
+      return {
+        take: (items) => (isBroken ? Promise.reject(new Error(`failure ${++failures}`)) : real.take(items)),
+        expire: (before) => real.expire(before),
+        close: () => real.close(),
+      };
+    };
+    const last = async () => (await readVerification(store))[0]?.runs[0]?.last;
+    const paths = [writeBlockFiles(`${folder}/peer0`, large.slice(0, 3))];
+    await collect({ blocks: paths, verification: { path: `${folder}/verifier`, blockPaths: paths } }, flaky);
+    await expect.poll(last).toBe(2);
+    isBroken = true;
+    writeBlockFiles(`${folder}/peer0`, large.slice(3, 8));
+    await expect.poll(() => failures, { timeout: 10_000 }).toBe(2);
+    writeBlockFiles(`${folder}/peer0`, large.slice(8));
+    isBroken = false;
+    await expect.poll(last, { timeout: 20_000 }).toBe(10);
   });
 
   it.each([
