@@ -8,6 +8,7 @@ import { networksOf } from '#app/config/networks.ts';
 import { LEDGER_KEY_PREFIX } from '#collector/containers/containerContext.ts';
 import { containerRecord } from '#collector/containers/signals/containerRecords.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { readVerification } from '#trace/checkpoints/verificationMarks.ts';
 import { SIGN_IN_CHECKPOINT } from '#trace/checkpoints/signInMark.ts';
 import { isBeingReplaced, replaceStoreFile } from '#store/sqlite/database/replaceFile.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
@@ -287,6 +288,9 @@ test('follows a network that is created again while FTL runs, and keeps the earl
     const expected = await committed(await open(':memory:', await recordsOf(network)));
     expect(expected.length).toBeGreaterThanOrEqual(BLOCKS);
     await expect.poll(() => committed(store), { timeout: 60_000, interval: 250 }).toEqual(expected);
+    await expect
+      .poll(() => readVerification(store), { timeout: 20_000 })
+      .toMatchObject([{ genesis: [expect.any(String)], runs: [{ first: 0, last: BLOCKS - 1 }], faults: [] }]);
   };
   await shows(running()!.store, FIRST);
   const before = running();

@@ -9,18 +9,20 @@ import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { ExportPage, TraceStore } from '#store/traceStore.ts';
 import { HISTORY_PREFIX, joinHistory } from '#trace/checkpoints/history.ts';
 import { LOG_END_PREFIX } from '#trace/checkpoints/logEnds.ts';
+import { VERIFICATION_PREFIX } from '#trace/checkpoints/verificationMarks.ts';
 import { copyIncidents } from '../cli/store/copyIncidents.ts';
 import { copyJournal } from '../cli/store/copyJournal.ts';
 import { CHECKPOINT_PREFIX, parsePosition } from '../opentelemetry/storedPosition.ts';
-import { chainHashes, genesisBlocks, ledgerPositions } from './chains.ts';
+import { chainHashes, genesisBlocks, ledgerPositions, timeOf } from './chains.ts';
 import { earlierStorePath } from './earlierStores.ts';
+import { earlierVerification } from './earlierVerification.ts';
 import { findRecreation } from './findRecreation.ts';
 import { NewRecords } from './newRecords.ts';
 import { SEPARATION_MARK, type Separation } from './separation.ts';
 
 /**
- * Moves the earlier network of an SQLite store to a store beside it. Each record ends up in one of the two, so no source has to be read
- * again. The store changes only in the last step, so a run that was interrupted is simply repeated.
+ * Moves the earlier network of an SQLite store to a store beside it. Each record of a source ends up in one of the two, so no log has to be
+ * read again. The store changes only in the last step, so a run that was interrupted is simply repeated.
  *
  * @param file a store that this process has closed
  * @returns the path of the earlier network's store
@@ -62,13 +64,15 @@ async function distribute(
   const checkpoints = await mixed.checkpoints();
   checkpoints.delete(SEPARATION_MARK);
   // The checkpoints are written first, because one of them says that the store needs sign-in.
-  await earlier.append([], checkpoints);
+  await earlier.append([], ofEarlierNetwork(checkpoints, hashes, since));
   const newRecords = new NewRecords(since, hashes);
   let after: string | null = null;
   do {
     signal?.throwIfAborted();
     const { records, next }: ExportPage = await mixed.exportRecords(after);
-    const sides = Map.groupBy(records, (record) => (newRecords.claims(record) ? current : earlier));
+    // A block of the new network may have failed the earlier one's rules. It is verified again.
+    const kept = records.filter(({ record }) => record.ftl.point !== 'block.fault' || timeOf(record) < since);
+    const sides = Map.groupBy(kept, (record) => (newRecords.claims(record) ? current : earlier));
     for (const [store, own] of sides) {
       await store.append(own);
     }
@@ -85,13 +89,28 @@ async function distribute(
   });
 }
 
+function ofEarlierNetwork(
+  checkpoints: ReadonlyMap<string, string>,
+  hashes: ReadonlySet<string>,
+  since: number,
+): Map<string, string> {
+  return new Map(
+    Array.from(checkpoints, ([key, text]) => [
+      key,
+      key.startsWith(VERIFICATION_PREFIX) ? earlierVerification(text, hashes, since) : text,
+    ]),
+  );
+}
+
 function resumedFrom(
   checkpoints: ReadonlyMap<string, string>,
   hashes: ReadonlySet<string>,
   since: number,
 ): Map<string, string> {
-  const kept = new Map([...checkpoints].filter(([key]) => !key.startsWith(LOG_END_PREFIX)));
-  // The collector reads the new ledgers again, because it needs their configuration to check the signatures of further blocks.
+  const kept = new Map(
+    [...checkpoints].filter(([key]) => !key.startsWith(LOG_END_PREFIX) && !key.startsWith(VERIFICATION_PREFIX)),
+  );
+  // The collector reads the new ledgers again, so that a new verifier gets them from block 0 on.
   for (const [key, hash] of ledgerPositions(checkpoints)) {
     if (hashes.has(hash)) {
       kept.delete(key);
