@@ -190,7 +190,15 @@ export class RunState implements KnownState {
 
   #entry({ namespace: name, key }: StateKey): Entry {
     const namespace = this.#namespace(name);
-    return getOrMake(namespace.entries, key, () => this.#unlessExpired(name, this.#read(namespace, Buffer.from(key))));
+    return getOrMake(namespace.entries, key, () => {
+      const stored = this.#read(namespace, Buffer.from(key));
+      const entry = this.#unlessExpired(name, stored);
+      // What is unknown in one block stays so, because a write that sets only the policy then leaves no trace.
+      if (entry !== stored && (entry.flags & KNOWS_VERSION) === 0) {
+        namespace.changed.add(key);
+      }
+      return entry;
+    });
   }
 
   #set({ namespace: name, key }: StateKey, entry: Entry): void {

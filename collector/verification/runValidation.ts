@@ -8,7 +8,7 @@ import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import { StateUpdates } from '#fabric/state/stateUpdates.ts';
 import type { BlockValidator } from '#fabric/validation/blockValidator.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
-import { holdsDefinitions, keysRead, type ReadKey } from '#fabric/verification/accessedKeys.ts';
+import { holdsDefinitions, keysFixedBy, keysRead, type ReadKey } from '#fabric/verification/accessedKeys.ts';
 import { judgeBlock, type JudgedBlock } from '#fabric/verification/judgeBlock.ts';
 import type { Database } from '#store/sqlite/database/database.ts';
 import type { Run } from './channelProgress.ts';
@@ -79,25 +79,31 @@ export class RunValidation {
   }
 
   /**
-   * A run without block 0 finds a definition by the version at which valid transactions read it. A new definition writes only the fields that
-   * change, and its own reads name the blocks of the others.
+   * A run without block 0 finds a definition by the version at which valid transactions read it. The other writes of that version count only
+   * if a later definition would have changed the key that was read. A new definition writes only the fields that change, and its own reads
+   * name the blocks of the others.
    */
   async #learnDefinitions(reads: readonly ReadKey[], time: number): Promise<void> {
     const { state } = this;
     for (const read of reads) {
-      const { version } = read;
+      const { namespace, version } = read;
       if (version === null || version.block >= this.#run.first || state.knowsVersion(read)) {
         continue;
       }
       const envelope = (await this.#modules.earlierBlock(version.block))?.envelopes[version.tx];
+      const fixed = keysFixedBy(read);
       const learnt = new StateUpdates();
-      for (const { namespace, writes } of namespacesOf(envelope).filter((one) => holdsDefinitions(one.namespace))) {
-        const unknown = writes.filter(({ key }) => !state.knowsVersion({ namespace, key }));
-        unknown.forEach(({ key, value }) => learnt.putPublic(namespace, key, { value, metadata: null, version }));
+      for (const { key, value } of namespacesOf(envelope).find((one) => one.namespace === namespace)?.writes ?? []) {
+        if (key === read.key || (fixed.includes(key) && !state.knowsVersion({ namespace, key }))) {
+          learnt.putPublic(namespace, key, { value, metadata: null, version });
+        }
       }
-      if (learnt.getPublic(read.namespace, read.key) !== undefined) {
+      if (learnt.getPublic(namespace, read.key) !== undefined) {
         state.save(learnt, time);
-        await this.#learnDefinitions(definitionsRead(envelope), time);
+        const others = definitionsRead(envelope).filter(
+          (one) => one.namespace === namespace && fixed.includes(one.key),
+        );
+        await this.#learnDefinitions(others, time);
       }
     }
   }

@@ -4,7 +4,7 @@ import { sleep } from '#base/clock.ts';
 import { Database, sqliteCodeOf, TEMPORARY } from '#store/sqlite/database/database.ts';
 
 /** The file is a cache. A release with other tables or rules raises this number, and verifies the blocks again. */
-const VERSION = 1;
+const VERSION = 2;
 const CACHE_KIB = 32_768;
 const POLL_MS = 3;
 const BUSY = 5;

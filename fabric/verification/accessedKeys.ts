@@ -2,6 +2,7 @@ import {
   DEFINITION_FIELDS,
   fieldKey,
   LEGACY_NAMESPACE,
+  legacyCollectionsKey,
   metadataKey,
   NAMESPACES,
 } from '#fabric/definitions/definitionState.ts';
@@ -46,4 +47,15 @@ export function definitionKeys(chaincode: string, hasLifecycle: boolean): StateK
     ...DEFINITION_FIELDS.map((one) => fieldKey(NAMESPACES, chaincode, one)),
   ];
   return chaincode === LIFECYCLE_NAMESPACE ? [] : keys.map((key) => ({ namespace: LIFECYCLE_NAMESPACE, key }));
+}
+
+/** The keys of a definition that cannot change unless this one does. */
+export function keysFixedBy({ namespace, key }: StateKey): string[] {
+  if (namespace === LEGACY_NAMESPACE) {
+    return [legacyCollectionsKey(key)];
+  }
+  const chaincode = key.split('/')[2] ?? '';
+  return key === fieldKey(NAMESPACES, chaincode, 'Sequence')
+    ? definitionKeys(chaincode, true).map((one) => one.key)
+    : [];
 }

@@ -1,5 +1,8 @@
 import { hash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { tryOr } from '#base/tryOr.ts';
+import type { BlockView } from '#fabric/protos/blockView.ts';
+import { holdsDefinitions } from '#fabric/verification/accessedKeys.ts';
 import { openStore } from '#store/openStore.ts';
 import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { answersOf, importInto, ledgerOf, writeLedger } from '#test/kit/verification/ledgers.ts';
@@ -18,7 +21,7 @@ async function verified(ledger: Parameters<typeof writeLedger>[1]) {
 }
 
 describe('ledgers that Go peers have written', () => {
-  it.each([
+  const RECORDED = [
     ['Fabric 2.5', 'fabric-v2.5.9/blocks'],
     ['BFT', 'fabric-incidents-bft/blocks'],
     ['changed policies and a revocation', 'fabric-incidents/blocks'],
@@ -31,22 +34,46 @@ describe('ledgers that Go peers have written', () => {
     ['verdicts of older releases', 'older-rules/blocks.br'],
     ['an upgrade of Fabric', 'fabric-3.1.6-upgrade/blocks.gz'],
     ['CouchDB', 'replay/couchdb.blockfile.gz'],
-  ])('confirms a ledger with %s, and accuses no part of it that is collected alone', async (_what, vector) => {
-    const blocks = await ledgerOf(vector);
-    const whole = await verified(blocks);
-    const runs = [{ first: 0, last: blocks.length - 1, doubts: [] }];
-    expect(whole.found).toMatchObject([{ runs, faults: [], doubts: [] }]);
-    // Crafted transactions have no time, so they belong to no period.
-    expect(whole).toMatchObject({ coverage: 'yes', policies: vector.endsWith('.br') ? 'unknown' : 'yes' });
-    // The configurations stay, so that the transactions after the gap are validated with a state that lacks its beginning.
-    const end = Math.floor(blocks.length / 2);
-    const later = await verified(
-      blocks.filter(
-        ({ number, lastConfig }) => number < end - 3 || number >= end || lastConfig === number || number === 0,
+  ] as const;
+
+  it.each(RECORDED)(
+    'confirms a ledger with %s, and accuses no part of it that is collected alone',
+    async (_what, vector) => {
+      const blocks = await ledgerOf(vector);
+      const whole = await verified(blocks);
+      const runs = [{ first: 0, last: blocks.length - 1, doubts: [] }];
+      expect(whole.found).toMatchObject([{ runs, faults: [], doubts: [] }]);
+      // Crafted transactions have no time, so they belong to no period.
+      expect(whole).toMatchObject({ coverage: 'yes', policies: vector.endsWith('.br') ? 'unknown' : 'yes' });
+      // The configurations stay, so that the transactions after the gap are validated with a state that lacks its beginning.
+      const end = Math.floor(blocks.length / 2);
+      const later = await verified(
+        blocks.filter(
+          ({ number, lastConfig }) => number < end - 3 || number >= end || lastConfig === number || number === 0,
+        ),
+      );
+      expect(later.faults).toEqual([]);
+    },
+  );
+
+  const defines = ({ envelopes }: BlockView) =>
+    envelopes.some((envelope) =>
+      tryOr(() => envelope.transaction.action.readWriteSet.namespaces, []).some(
+        ({ namespace, writes }) => holdsDefinitions(namespace) && writes.length > 0,
       ),
     );
-    expect(later.faults).toEqual([]);
-  });
+
+  // The long form leaves out each block in turn, and the short one the last definitions.
+  it.each(RECORDED)(
+    'accuses no part of a ledger with %s if one block is missing',
+    async (_what, vector) => {
+      const blocks = await ledgerOf(vector);
+      for (const block of IS_LONG ? blocks : [blocks[1]!, ...blocks.filter(defines)].slice(-2)) {
+        expect((await verified(blocks.filter((one) => one !== block))).faults, `block ${block.number}`).toEqual([]);
+      }
+    },
+    600_000,
+  );
 });
 
 describe('a random change of a recorded ledger', async () => {
