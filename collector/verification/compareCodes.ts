@@ -54,6 +54,6 @@ export function compareCodes(
     row.commitHash !== null &&
     !isSame(commitHash, row.commitHash)
   ) {
-    examination.doubt('metadata', first === origin.copy ? first : `${first}, ${origin.copy}`);
+    examination.doubt('commit_hashes', first === origin.copy ? first : `${first}, ${origin.copy}`);
   }
 }

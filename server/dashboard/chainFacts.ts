@@ -20,8 +20,13 @@ const TEXTS = defineTexts('chainFacts', {
     'FTL 核对了 {channels} 个通道中 {number} 个区块的哈希、链接和排序节点的签名。',
   ],
   root: [
-    'All checks begin at block 0, which nobody signs. Compare its hash with the one that the organisations have.',
-    '所有检查都从区块 0 开始，而该区块没有人签名。请将其哈希与各组织持有的哈希进行比较。',
+    'All checks begin at block 0, which nobody signs. Compare its hash with the one that the organisations have{hash}.',
+    '所有检查都从区块 0 开始，而该区块没有人签名。请将其哈希与各组织持有的哈希进行比较{hash}。',
+  ],
+  hash: [': {hash}', '：{hash}'],
+  wrongCode: [
+    '{channel}: nobody signs the results of transactions, and one in block {block} is wrong. So it may have been altered.',
+    '{channel}：交易的结果没有人签名，而区块 {block} 中有一个结果是错误的，因此它可能已被更改。',
   ],
   noBlocks: ['FTL has no blocks, so it can verify nothing.', 'FTL 没有区块，因此无法验证任何内容。'],
   checking: [
@@ -30,8 +35,8 @@ const TEXTS = defineTexts('chainFacts', {
     '{channel}: FTL is still verifying. 1 block is waiting.',
   ],
   unread: [
-    '{channel}: block {block} and others were stored without being verified. `ftl start` and `ftl serve` verify them if their source is still there. Otherwise import them again.',
-    '{channel}：区块 {block} 等在存储时未经验证。如果其来源仍然存在，`ftl start` 和 `ftl serve` 会验证它们。否则请重新导入。',
+    '{channel}: block {block} and others were stored without being verified. A running FTL verifies them if their source is still there. Otherwise import them again.',
+    '{channel}：区块 {block} 等在存储时未经验证。如果其来源仍然存在，运行中的 FTL 会验证它们。否则请重新导入。',
   ],
   unanchored: [
     '{channel}: FTL cannot confirm who signed the blocks from {block} on, because it lacks a configuration block before them. Collect from a peer that has block 0. One that joined from a snapshot has not.',
@@ -48,6 +53,10 @@ const TEXTS = defineTexts('chainFacts', {
   metadata: [
     '{channel}: in block {block}{source}, a part that nobody signs, such as the peer’s commit hash, does not fit the rest. The copy is damaged or was edited.',
     '{channel}：在区块 {block}{source} 中，某个无人签名的部分（例如节点的提交哈希）与其余内容不符。该副本已损坏或被编辑过。',
+  ],
+  commit_hashes: [
+    '{channel}: two copies of block {block}{source} have different commit hashes, which nobody signs. One of them is damaged or was edited.',
+    '{channel}：区块 {block}{source} 的两份副本的提交哈希不同，而该哈希没有人签名。其中一份已损坏或被编辑过。',
   ],
   surplus_signature: [
     '{channel}: block {block}{source} has enough signatures of orderers, but also an invalid one.',
@@ -115,6 +124,12 @@ export async function pendingFact(period: VerifiedPeriod, open: NumberRanges): P
 async function openFacts(period: VerifiedPeriod): Promise<Fact[]> {
   const { channel, found, stored, faulty } = period;
   const facts = doubtFacts(period, () => true);
+  const wrong = (await period.faultsInside()).find(({ fault }) => fault.kind === 'code');
+  if (wrong !== undefined) {
+    facts.push(
+      fact('unknown', TEXTS.wrongCode({ channel, block: wrong.first }), { path: blockPath(channel, wrong.first) }),
+    );
+  }
   if (found.genesis.length > 1) {
     return [
       ...facts,
@@ -137,7 +152,7 @@ async function openFacts(period: VerifiedPeriod): Promise<Fact[]> {
 export async function chainFacts({ verified }: Basis, isLacking: boolean): Promise<Fact[]> {
   const open = (await Promise.all(verified.map(openFacts))).flat();
   const whole = verified
-    .map(({ channel, found }) => ({ channel, blocks: authenticBlocks(found) }))
+    .map(({ channel, found }) => ({ channel, blocks: authenticBlocks(found), genesis: found.genesis[0] ?? '' }))
     .filter(({ blocks }) => blocks.size > 0);
   if (open.length > 0 || isLacking) {
     return open;
@@ -154,6 +169,8 @@ export async function chainFacts({ verified }: Basis, isLacking: boolean): Promi
     ...(whole.length > MAX_CHANNELS
       ? [fact('yes', TEXTS.allWhole({ ...counted(count), channels: whole.length }), { path: '/blocks' })]
       : each),
-    fact(null, TEXTS.root(), { path: blockPath(whole[0]!.channel, 0) }),
+    fact(null, TEXTS.root({ hash: whole.length === 1 ? TEXTS.hash({ hash: whole[0]!.genesis }) : '' }), {
+      path: blockPath(whole[0]!.channel, 0),
+    }),
   ];
 }

@@ -10,6 +10,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { blocksOf } from '#trace/verification/verifiedBlocks.ts';
 import { chainFacts } from './chainFacts.ts';
 import { asNote, type Basis, fact, findingFacts } from './facts.ts';
+import { endFacts } from './endFacts.ts';
 import { faultFacts } from './faultFacts.ts';
 import { counted, scopeOf } from './periodFigures.ts';
 import type { Fact } from './schemas.ts';
@@ -54,25 +55,28 @@ const TEXTS = defineTexts('coverageFacts', {
 });
 
 /** Whether FTL has all blocks of the period, and they are unaltered. Logs are not part of the ledger, so what they lack is only a note. */
-export async function coverageFacts(basis: Basis): Promise<Fact[]> {
+export async function coverageFacts(basis: Basis, now: number): Promise<Fact[]> {
   const { store, period, statistics, verified } = basis;
   const { visibility } = store;
   const from = Date.parse(period.from);
   const completeness = await completenessOf(store);
   const keptFrom = await (isLimited(store) ? store.retentionMark() : readRetentionMark(store));
-  const faults = faultFacts(basis, 'coverage');
+  const faults = await faultFacts(basis, 'coverage');
   const names = [...(visibility?.organizations ?? []), ...(visibility?.channels ?? [])];
   const lacking = [
     completeness !== null && from < Date.parse(completeness.from) && fact('unknown', TEXTS.unread(), SOURCES),
     (from < keptFrom || statistics.expired !== undefined) && fact('unknown', TEXTS.deleted()),
     (await shownLag(store)) !== null && fact('unknown', TEXTS.behind(), SOURCES),
-    ...(await Promise.all(verified.map((one) => gapFacts(basis, one)))).flat(),
+    ...(await Promise.all(verified.map(gapFacts))).flat(),
   ].filter((one) => one !== false);
+  const end = await endFacts(basis, now);
+  const isLacking = [...faults, ...lacking, ...end].some(({ answer }) => answer !== null);
   const unknown = figureOf('unknown', statistics.states, scopeOf(period));
   return [
     ...faults,
     ...lacking,
-    ...(await chainFacts(basis, lacking.length > 0 || faults.some(({ answer }) => answer === 'no'))),
+    ...(await chainFacts(basis, isLacking)),
+    ...end,
     ...(visibility === undefined ? [] : [fact(null, TEXTS.limited({ names: { list: names } }))]),
     ...(unknown.count === 0 ? [] : [fact(null, TEXTS.open(counted(unknown.count)), { transactions: unknown })]),
     ...findingFacts(basis, ['records_missing']).map(asNote),
@@ -82,7 +86,7 @@ export async function coverageFacts(basis: Basis): Promise<Fact[]> {
 }
 
 /** A missing block has no time, so only the transactions of its neighbours can clear the period. */
-export async function gapFacts({ store, period }: Basis, verified: VerifiedPeriod): Promise<Fact[]> {
+export async function gapFacts(verified: VerifiedPeriod): Promise<Fact[]> {
   const {
     channel,
     height,
@@ -94,12 +98,13 @@ export async function gapFacts({ store, period }: Basis, verified: VerifiedPerio
     missing.add(lastBlock + 1, height - 1);
   }
   // A refused block is not missing, and importing it again would not help.
-  const refused = blocksOf(verified.found.faults.filter((span) => verified.overlaps(span)));
+  const refused = blocksOf(await verified.faultsInside());
   for (const [first, last] of missing.without(refused.ranges).ranges.toReversed()) {
-    if ((await store.countTraces({ channel, block: last + 1, to: period.from }, 1)) > 0) {
+    const side = await verified.sideOf([first, last]);
+    if (side === 'before') {
       break;
     }
-    if ((await store.countTraces({ channel, block: first - 1, from: period.to }, 1)) === 0) {
+    if (side === null) {
       return [
         fact('unknown', TEXTS.gaps({ channel, block: last > lastBlock ? first : last }), { path: blocksPath(channel) }),
       ];

@@ -9,7 +9,7 @@ const counted = (count: number, search: string) => ({
 });
 
 export const RELIANCE_EXAMPLE: Reliance = {
-  verdict: { answer: 'yes', ...sentence('Yes. The record passed all three checks.', '可以。记录通过了全部三项检查。') },
+  verdict: { answer: 'yes', ...sentence('Yes. The record passed all three checks.', '可信。记录通过了全部三项检查。') },
   transactions: counted(41, 'state:valid,invalid'),
   answers: [
     {

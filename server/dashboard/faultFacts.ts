@@ -40,13 +40,14 @@ function topicOf({ found }: VerifiedPeriod, span: FaultSpan): Topic {
 }
 
 /** The failed checks that belong to a question. */
-export function faultFacts({ verified }: Basis, topic: Topic): Fact[] {
+export async function faultFacts({ verified }: Basis, topic: Topic): Promise<Fact[]> {
+  const held = new Set((await Promise.all(verified.map((period) => period.faultsInside()))).flat());
   return verified.flatMap((period) => {
     const { channel, found } = period;
     const own = found.faults
       .filter((span) => topicOf(period, span) === topic)
       .toSorted((one, other) => one.first - other.first);
-    const { inside = [], outside = [] } = Object.groupBy(own, (span) => (period.overlaps(span) ? 'inside' : 'outside'));
+    const { inside = [], outside = [] } = Object.groupBy(own, (span) => (held.has(span) ? 'inside' : 'outside'));
     const summed = (answer: Fact['answer'], name: 'more' | 'outside', spans: readonly FaultSpan[]) => {
       const [block, count] = [spans[0]?.first, spans.reduce((sum, span) => sum + span.count, 0)];
       return block === undefined

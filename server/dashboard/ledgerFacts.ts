@@ -8,6 +8,8 @@ import { faultFacts } from './faultFacts.ts';
 import type { DashboardPeriod, Fact } from './schemas.ts';
 import type { VerifiedPeriod } from './verifiedPeriod.ts';
 
+const MAX_NAMED = 4;
+
 const TEXTS = defineTexts('ledgerFacts', {
   same: [
     '{channel}: all {count} known servers (peers) agree up to block {block}.',
@@ -22,12 +24,17 @@ const TEXTS = defineTexts('ledgerFacts', {
     '{channel}：{all} 台服务器（节点）中有 {count} 台一致。FTL 无法比较其余的。',
   ],
   copies: [
-    '{channel}: the {count} copies that FTL has read agree up to block {block}.',
-    '{channel}：FTL 读取的 {count} 份副本直到区块 {block} 均一致。',
+    '{channel}: the {count} copies that FTL has read{names} agree in this period. They reach block {block}.',
+    '{channel}：FTL 读取的 {count} 份副本{names}在本期内一致，均达到区块 {block}。',
   ],
   someCopies: [
-    '{channel}: the {count} copies that FTL has read agree up to block {block}, but it knows {all} servers (peers).',
-    '{channel}：FTL 读取的 {count} 份副本直到区块 {block} 均一致，但已知的服务器（节点）有 {all} 台。',
+    '{channel}: the {count} copies that FTL has read{names} agree in this period, but it knows {all} servers (peers).',
+    '{channel}：FTL 读取的 {count} 份副本{names}在本期内一致，但已知的服务器（节点）有 {all} 台。',
+  ],
+  names: [' ({names})', '（{names}）'],
+  incomplete: [
+    '{channel}: FTL has read from {count} sources, but no two have all blocks of this period with a peer’s results.',
+    '{channel}：FTL 读取了 {count} 个来源，但没有任何两个同时拥有本期的全部区块及节点的验证结果。',
   ],
   different: ['{channel}: the copies differ at block {block}.', '{channel}：各副本在区块 {block} 处不一致。'],
   mixed: [
@@ -48,14 +55,18 @@ const TEXTS = defineTexts('ledgerFacts', {
  */
 export async function ledgerFacts(basis: Basis, now: number): Promise<Fact[]> {
   const { store, period, verified } = basis;
-  const faults = faultFacts(basis, 'ledgers');
+  const faults = await faultFacts(basis, 'ledgers');
   const ledgers = await compareLedgers(store, period.channel, now);
+  // Such an account does not learn where the codes of other organisations' transactions differ.
+  const isPartial = (store.visibility?.organizations ?? null) !== null;
+  const hasFault = faults.some(({ answer }) => answer === 'no');
   const facts: Fact[] = [];
   const uncompared: string[] = [];
   for (const ledger of ledgers) {
     const ofLogs = ledger.state === 'unknown' ? null : factOf(ledger, period, now);
     const own = verified.find(({ channel }) => channel === ledger.channel);
-    const mayCompare = own !== undefined && ledger.conflict === null && ofLogs?.answer !== 'yes';
+    const mayCompare =
+      own !== undefined && !isPartial && !hasFault && ledger.conflict === null && ofLogs?.answer !== 'yes';
     const ofCopies = mayCompare ? await copiesFact(own, ledger.peers.length, period, now) : null;
     const best = ofCopies?.answer === 'yes' ? ofCopies : (ofLogs ?? ofCopies);
     if (best === null) {
@@ -68,15 +79,15 @@ export async function ledgerFacts(basis: Basis, now: number): Promise<Fact[]> {
     ...faults,
     ...findingFacts(basis, ['records_contradict_ledger', 'records_altered', 'codes_diverge']),
     ...facts,
-    ...(uncompared.length === 0 || faults.some(({ answer }) => answer === 'no')
+    ...(uncompared.length === 0 || hasFault || isPartial
       ? []
       : [fact('unknown', TEXTS.uncompared({ channels: { list: uncompared } }), { path: '/blocks' })]),
     ...(ledgers.length === 0 ? [fact('unknown', TEXTS.none())] : []),
-    ...((store.visibility?.organizations ?? null) === null ? [] : [fact('unknown', TEXTS.limited())]),
+    ...(isPartial ? [fact('unknown', TEXTS.limited())] : []),
   ];
 }
 
-/** Null unless two copies have all blocks of the period. @param peers the number of known peers */
+/** Null without two copies of one network. @param peers the number of known peers */
 async function copiesFact(
   verified: VerifiedPeriod,
   peers: number,
@@ -88,20 +99,26 @@ async function copiesFact(
   const to = new Date(
     Math.max(Date.parse(period.from) + 1, Math.min(Date.parse(period.to), now - MINUTE_MS)),
   ).toISOString();
-  const ends: number[] = [];
-  for (const { sound } of found.copies.length > 1 && found.genesis.length < 2 ? found.copies : []) {
-    const last = Math.max(0, ...sound.map(([, end]) => end));
-    if (last > 0 && (await verified.firstUsed(stored.without(sound), { to })) === undefined) {
-      ends.push(last);
-    }
-  }
-  const [values, link] = [{ channel, count: ends.length, block: Math.min(...ends) }, { path: blocksPath(channel) }];
-  if (ends.length < 2) {
+  if (found.copies.length < 2 || found.genesis.length > 1) {
     return null;
   }
-  return ends.length < peers
-    ? fact('unknown', TEXTS.someCopies({ ...values, all: peers }), link)
-    : fact('yes', TEXTS.copies(values), link);
+  const complete: { readonly name: string; readonly last: number }[] = [];
+  for (const { name, sound } of found.copies) {
+    const last = Math.max(0, ...sound.map(([, end]) => end));
+    if (last > 0 && (await verified.firstUsed(stored.without(sound), { to })) === undefined) {
+      complete.push({ name, last });
+    }
+  }
+  const [count, link] = [complete.length, { path: blocksPath(channel) }];
+  if (count < 2) {
+    return fact('unknown', TEXTS.incomplete({ channel, count: found.copies.length }), link);
+  }
+  // FTL cannot know whose copies they are, so the reader must. A limited account gets no names.
+  const list = complete.map(({ name }) => name);
+  const names = list.includes('') || count > MAX_NAMED ? '' : TEXTS.names({ names: { list } });
+  return count < peers
+    ? fact('unknown', TEXTS.someCopies({ channel, count, names, all: peers }), link)
+    : fact('yes', TEXTS.copies({ channel, count, names, block: Math.min(...complete.map(({ last }) => last)) }), link);
 }
 
 function factOf(ledger: LedgerComparison, period: DashboardPeriod, now: number): Fact {

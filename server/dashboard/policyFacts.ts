@@ -25,8 +25,12 @@ const TEXTS = defineTexts('policyFacts', {
     '{channel}：区块 {block} 之后的区块刚刚到达，正在核对。',
   ],
   earlier: [
-    '{channel}: FTL cannot confirm the transactions after block {block}, because it has no intact copy of that block, which may have changed the rules. It is missing after `--since` or a partial import, and on a peer that joined from a snapshot.',
-    '{channel}：FTL 无法确认区块 {block} 之后的交易，因为没有该区块的完好副本，而它可能更改过规则。使用 `--since`、部分导入或节点通过快照加入时，会缺少该区块。',
+    '{channel}: FTL lacks block {block}, which may have changed the rules, so it cannot confirm later transactions. The causes are --since, a partial import, and a peer that joined from a snapshot.',
+    '{channel}：FTL 缺少区块 {block}，而它可能更改过规则，因此无法确认之后的交易。原因可能是 --since、部分导入，或节点通过快照加入。',
+  ],
+  altered: [
+    '{channel}: FTL has no intact copy of block {block}, so it cannot confirm the transactions from there on.',
+    '{channel}：FTL 没有区块 {block} 的完好副本，因此无法确认从该区块起的交易。',
   ],
   again: [
     '{channel}: FTL got the blocks from {block} on before earlier ones, and cannot read them again. Import them again.',
@@ -58,9 +62,9 @@ const TEXTS = defineTexts('policyFacts', {
   ],
   limited: ['Your account does not see all transactions of other organisations.', '您的账户看不到其他组织的全部交易。'],
   refused: [
-    'The network refused {number} transactions in the check of their approvals.',
-    '网络在检查批准时拒绝了 {number} 笔交易。',
-    'The network refused 1 transaction in the check of its approvals.',
+    'The network refused {number} transactions in the check of their approvals, so they had no effect.',
+    '网络在检查批准时拒绝了 {number} 笔交易，因此它们没有生效。',
+    'The network refused 1 transaction in the check of its approvals, so it had no effect.',
   ],
 });
 
@@ -91,7 +95,7 @@ async function openFacts(period: VerifiedPeriod): Promise<Fact[]> {
   const facts = [...(await undecidedFacts(period, run?.doubts ?? [])), ...doubtFacts(period, isObstacle)];
   const open = stored.without([[0, block - 1], ...blocksOf(found.doubts.filter(isObstacle)).ranges]);
   if (found.copies.length + period.gaps.lastBlock > 0 && (await period.firstUsed(open)) !== undefined) {
-    const text = examinedBlocks(found).has(block) && !faulty.has(block) ? TEXTS.again : TEXTS.earlier;
+    const text = faulty.has(block) ? TEXTS.altered : examinedBlocks(found).has(block) ? TEXTS.again : TEXTS.earlier;
     facts.push(
       (await pendingFact(period, open)) ??
         fact('unknown', text({ channel, block }), { path: blockPath(channel, block) }),
@@ -105,6 +109,15 @@ async function openFacts(period: VerifiedPeriod): Promise<Fact[]> {
     facts.push(fact('unknown', TEXTS.noCodes({ channel, block: uncoded }), { path: blockPath(channel, uncoded) }));
   }
   return facts;
+}
+
+/** The transactions of a refused block are in no count. */
+async function refusedFacts(period: VerifiedPeriod): Promise<Fact[]> {
+  const { channel, found } = period;
+  const [block] = blocksOf(await period.faultsInside()).without([[0, wholeRun(found)?.last ?? 0]]).ranges[0] ?? [];
+  return block === undefined
+    ? []
+    : [fact('unknown', TEXTS.altered({ channel, block }), { path: blockPath(channel, block) })];
 }
 
 /** Logs report a transaction a moment before its block is collected. */
@@ -128,7 +141,7 @@ async function countOnlyLogged(
 export async function policyFacts(basis: Basis, now: number): Promise<Fact[]> {
   const { store, period, statistics, verified } = basis;
   const scope = scopeOf(period);
-  const facts = [...faultFacts(basis, 'policies'), ...(await Promise.all(verified.map(openFacts))).flat()];
+  const facts = [...(await faultFacts(basis, 'policies')), ...(await Promise.all(verified.map(openFacts))).flat()];
   for (const one of verified) {
     if ((await countOnlyLogged(basis, one, now)) > 0) {
       facts.push(fact('unknown', TEXTS.noBlock({ channel: one.channel }), { path: '/sources' }));
@@ -136,7 +149,10 @@ export async function policyFacts(basis: Basis, now: number): Promise<Fact[]> {
   }
   // A missing block may hold transactions of the period, even if no later block does.
   if (facts.every(({ answer }) => answer === null)) {
-    facts.push(...(await Promise.all(verified.map((one) => gapFacts(basis, one)))).flat());
+    facts.push(
+      ...(await Promise.all(verified.map(gapFacts))).flat(),
+      ...(await Promise.all(verified.map(refusedFacts))).flat(),
+    );
   }
   if ((store.visibility?.organizations ?? null) !== null) {
     facts.push(fact('unknown', TEXTS.limited()));

@@ -17,13 +17,13 @@ const TEXTS = defineTexts('reliance', {
   policies: ['Was every transaction signed and duly approved?', '每笔交易都按规则的要求签名并获得批准了吗？'],
   ledgers: ['Do all copies of the ledger agree?', '账本的所有副本都一致吗？'],
   coverage: ['Is the ledger whole and unaltered?', '账本完整且未被更改吗？'],
-  yes: ['Yes. The record passed all three checks.', '可以。记录通过了全部三项检查。'],
-  no: ['No. The record failed a check.', '不可以。记录有一项检查未通过。'],
+  yes: ['Yes. The record passed all three checks.', '可信。记录通过了全部三项检查。'],
+  no: ['No. The record failed a check.', '不可信。记录有一项检查未通过。'],
   uncompared: [
     'Yes for this copy: it is whole and duly approved. FTL cannot tell whether all other copies agree.',
     '这份副本可信：它完整且获得了所需的批准。FTL 无法判断其他副本是否都一致。',
   ],
-  partly: ['In part. FTL can confirm only {count} of 3 points.', '部分可以。三项中 FTL 只能确认 {count} 项。'],
+  partly: ['In part. FTL can confirm only {count} of 3 points.', '部分可信。三项中 FTL 只能确认 {count} 项。'],
   unknown: ['Cannot tell. FTL can confirm none of the 3 points.', '无法判断。三项中 FTL 一项也无法确认。'],
 });
 
@@ -39,7 +39,7 @@ export async function readReliance(
     creators: await creatorFacts(basis),
     policies: await policyFacts(basis, now),
     ledgers: await ledgerFacts(basis, now),
-    coverage: await coverageFacts(basis),
+    coverage: await coverageFacts(basis, now),
   };
   // The findings count by the period's own transactions, and include those that an earlier release stored.
   if (![facts.coverage, facts.policies, facts.ledgers].some((some) => answerOf(some) === 'no')) {

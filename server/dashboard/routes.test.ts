@@ -61,7 +61,7 @@ describe('GET /api/v1/dashboard/reliance', () => {
     expect(answersOf(answer)).toMatchObject({ creators: 'yes', policies: 'unknown', ledgers: 'yes' });
     expect(answer).toMatchObject({ verdict: { answer: 'unknown' }, transactions: { count: 6 }, isChecking: false });
     expect(factsOf(answer, 'policies')).toEqual([
-      'mychannel: block 0 and others were stored without being verified. `ftl start` and `ftl serve` verify them if their source is still there. Otherwise import them again.',
+      'mychannel: block 0 and others were stored without being verified. A running FTL verifies them if their source is still there. Otherwise import them again.',
     ]);
   });
 

@@ -1,11 +1,11 @@
 import { type NumberRange, NumberRanges } from '#base/numberRanges.ts';
 import { SECOND_MS } from '#base/timeUnits.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import type { ChannelVerification, Span } from '#trace/checkpoints/verificationMarks.ts';
+import type { ChannelVerification, FaultSpan, Span } from '#trace/checkpoints/verificationMarks.ts';
 import type { BlockGaps } from '#trace/keys/keyReader.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { verificationOf } from '#trace/verification/shownVerification.ts';
-import { blocksOf, unverified } from '#trace/verification/verifiedBlocks.ts';
+import { authenticBlocks, blocksOf, unverified } from '#trace/verification/verifiedBlocks.ts';
 import type { DashboardPeriod } from './schemas.ts';
 
 /** More ranges than this are asked about as one, which can only turn a Yes into Cannot tell. */
@@ -28,6 +28,7 @@ export class VerifiedPeriod {
   readonly isChecking: boolean;
   readonly #store: UserStore;
   readonly #period: DashboardPeriod;
+  #faultsInside: Promise<FaultSpan[]> | undefined;
 
   constructor(
     store: UserStore,
@@ -70,6 +71,35 @@ export class VerifiedPeriod {
       }
     }
     return undefined;
+  }
+
+  /** Whether the transactions of their neighbours show that these blocks come before or after the period. */
+  async sideOf([first, last]: NumberRange): Promise<'before' | 'after' | null> {
+    const has = async (query: TraceQuery) =>
+      (await this.#store.countTraces({ channel: this.channel, ...query }, 1)) > 0;
+    if (await has({ block: last + 1, to: this.#period.from })) {
+      return 'before';
+    }
+    return first > 0 && (await has({ block: first - 1, from: this.#period.to })) ? 'after' : null;
+  }
+
+  /** The faults that may belong to the period. */
+  faultsInside(): Promise<FaultSpan[]> {
+    const { faults } = this.found;
+    return (this.#faultsInside ??= Array.fromAsync(faults, (span) => this.#mayHold(span)).then((inside) =>
+      faults.filter((_, at) => inside[at]),
+    ));
+  }
+
+  /** The times in a block that the orderers have not signed may be forged too. */
+  async #mayHold(span: FaultSpan): Promise<boolean> {
+    if (this.overlaps(span) || ['code', 'copies', 'configuration'].includes(span.fault.kind)) {
+      return this.overlaps(span);
+    }
+    const blocks = blocksOf([span]);
+    return blocks.without(authenticBlocks(this.found).ranges).size === 0
+      ? (await this.firstUsed(blocks)) !== undefined
+      : (await this.sideOf([span.first, span.last])) === null;
   }
 
   /** The blocks of which a copy has a fault. */

@@ -17,13 +17,15 @@ export type Span = z.infer<typeof Span>;
 export const CODE_DOUBTS = ['plugin', 'expired_keys', 'disputed', 'other_code'] as const;
 /**
  * Of blocks.
- * - `metadata`: an entry that nobody signs, such as the commit hash, does not fit. `surplus_signature`: a signature that is not needed is invalid.
+ * - `metadata`: an entry that nobody signs, such as the commit hash, does not fit. `commit_hashes`: those of two copies differ.
+ * - `surplus_signature`: a signature that is not needed is invalid.
  * - `unreadable`: the source is damaged here. `order`: a ledger file has an earlier block here.
  * - `restored`: the configuration came as JSON, so its hash cannot be computed.
  * - `sm3`: the build uses Chinese national cryptography. `unsupported`: FTL cannot use the configuration, or read a transaction.
  */
 export const BLOCK_DOUBTS = [
   'metadata',
+  'commit_hashes',
   'surplus_signature',
   'unreadable',
   'order',

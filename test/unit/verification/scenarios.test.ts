@@ -9,7 +9,7 @@ import { timeOf } from '#collector/history/ledger.ts';
 import { openFileVerifier } from '#collector/verification/fileVerifier.ts';
 import type { OpenVerifier } from '#collector/verification/verifierApi.ts';
 import { readVerdict } from '#diagnosis/verdict/readVerdict.ts';
-import type { BlockView } from '#fabric/protos/blockView.ts';
+import { BlockView } from '#fabric/protos/blockView.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
 import { applyRetention } from '#store/applyRetention.ts';
 import { openStore } from '#store/openStore.ts';
@@ -76,7 +76,7 @@ describe('a failed check', () => {
       .calls(2);
     await importLedger(blocks);
     const answers = await answersOf(store);
-    expect(answers).toMatchObject({ verdict: 'no', coverage: 'yes', policies: 'no' });
+    expect(answers).toMatchObject({ verdict: 'no', coverage: 'unknown', policies: 'no' });
     const said =
       /Block 4 records transaction \w{8} as valid, but it lacks approvals.*peer0.blockfile_000000.*What differs/;
     expect(answers.told('no')).toEqual([expect.stringMatching(said)]);
@@ -125,6 +125,17 @@ describe('a failed check', () => {
     expect((await readVerdict(store)).state).toBe('unknown');
     await importLedger(ledger.call(put('k'), { endorsers: [org1.node] }).calls(100).blocks);
     expect((await readVerdict(store)).state).toBe('incident');
+  });
+
+  it('stays in the period although the forger has changed the date', async () => {
+    const ledger = new OwnLedger().calls(3);
+    const other = new OwnLedger().call(put('k'), { time: new Date('2020-01-01') }).blocks[2]!;
+    const { number, previousHash, dataHash, metadata } = ledger.blocks[4]!;
+    await importLedger(
+      ledger.blocks.with(4, BlockView.fromParts({ number, previousHash, dataHash, metadata, data: other.data })),
+    );
+    expect(await answersOf(store, days(3, 4))).toMatchObject({ verdict: 'no', coverage: 'no', policies: 'unknown' });
+    expect(await answersOf(store, days(2, 2))).toMatchObject({ coverage: 'yes', policies: 'yes' });
   });
 
   it('is only a note in other periods', async () => {
@@ -199,6 +210,22 @@ describe('copies', () => {
     expect(answers.ledgers).toBe('no');
     expect(answers.told('no', 'policies')).toEqual([
       expect.stringMatching(new RegExp(`Block 3 .* as MVCC_READ_CONFLICT, but the rules give VALID.*peer${wrong}`)),
+    ]);
+  });
+
+  it('are not called equal to an account that cannot see the difference', async () => {
+    await importLedger(blocks);
+    await importLedger(blocks.with(3, withCode(blocks[3]!, 0, Code.MVCC_READ_CONFLICT)), 'peer1');
+    const limited = new VisibleStore(store, { organizations: ['Org3MSP'], channels: null }, {} as VisibleDecisions);
+    expect((await answersOf(limited)).told('yes', 'ledgers')).toEqual([]);
+  });
+
+  it('are named, and are not compared in a period of which one lacks a block', async () => {
+    await importLedger(blocks);
+    await importLedger(blocks.toSpliced(3, 1), 'peer1');
+    expect((await answersOf(store)).told('unknown', 'ledgers')).toEqual([expect.stringContaining('no two have all')]);
+    expect((await answersOf(store, days(4, 5))).told('yes', 'ledgers')).toEqual([
+      expect.stringMatching(/peer0.*peer1/),
     ]);
   });
 
@@ -380,6 +407,17 @@ describe('a followed ledger', () => {
     await collect({ blocks: [writeLedger(`${folder}/peer0`, blocks)] });
     await expect.poll(async () => (await answersOf(store, days(30, 50))).policies, { timeout: 10_000 }).toBe('yes');
   });
+});
+
+it('confirms no period after the end of a copy, and says where it ends', async () => {
+  await importLedger(new OwnLedger().calls(3).blocks);
+  const [before, within, after] = await Promise.all(
+    [days(2, 3), days(3, 9), days(5, 9)].map((one) => answersOf(store, one)),
+  );
+  expect([before!.coverage, within!.coverage, after!.coverage]).toEqual(['yes', 'yes', 'unknown']);
+  expect(before!.told(null).join()).not.toContain('ends');
+  expect(within!.told(null).join()).toContain('ends on 2026-01-05');
+  expect(after!.told('unknown', 'coverage')).toEqual([expect.stringContaining('ends before this period')]);
 });
 
 it('keeps no values, forgets the names of keys with retention, and still compares their versions', async () => {

@@ -138,7 +138,7 @@ export const blockTexts = definePageTexts('blocks', {
   ],
   hashOf: ['{hash}: {nodes}', '{hash}：{nodes}'],
   collectedBlock: ['collected block', '收集到的区块'],
-  hashUnknown: ['Unknown. A copy of the block would show it.', '未知。区块副本可以显示。'],
+  hashUnknown: ['Unknown. An intact copy of the block would show it.', '未知。区块的完好副本可以显示。'],
   previousMatches: ['Matches the hash of block {number}', '与区块 {number} 的哈希一致'],
   previousDiffers: ['Does not match the hash of block {number}', '与区块 {number} 的哈希不一致'],
   previousNotChecked: ['Not checked: the hash of block {number} is unknown', '未检查：区块 {number} 的哈希未知'],
