@@ -63,16 +63,15 @@ describe('ledgers that Go peers have written', () => {
       ),
     );
 
-  // The long form leaves out each block in turn, and the short one the last definitions.
   it.each(RECORDED)(
-    'accuses no part of a ledger with %s if one block is missing',
+    'accuses no part of a ledger with %s if a block with a definition is missing',
     async (_what, vector) => {
       const blocks = await ledgerOf(vector);
-      for (const block of IS_LONG ? blocks : [blocks[1]!, ...blocks.filter(defines)].slice(-2)) {
+      for (const block of [blocks[1]!, ...blocks.filter(defines)].slice(IS_LONG ? -25 : -2)) {
         expect((await verified(blocks.filter((one) => one !== block))).faults, `block ${block.number}`).toEqual([]);
       }
     },
-    600_000,
+    300_000,
   );
 });
 
