@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NumberRanges } from './numberRanges.ts';
 
@@ -11,10 +11,11 @@ test('merges adjacent numbers in any order, and counts a repeated number once', 
   expect(numbers.size).toBe(7);
 });
 
+const numbersOf = (some: readonly (readonly [number, number])[]) =>
+  new Set(some.flatMap(([from, to]) => Array.from({ length: to - from + 1 }, (_, at) => from + at)));
+
 test('subtracts and intersects like a set', () => {
   const ranges = fc.array(fc.tuple(fc.nat(30), fc.nat(30)), { maxLength: 6 });
-  const numbersOf = (some: readonly (readonly [number, number])[]) =>
-    new Set(some.flatMap(([from, to]) => Array.from({ length: to - from + 1 }, (_, at) => from + at)));
   fc.assert(
     fc.property(ranges, ranges, (one, other) => {
       const own = new NumberRanges(one);

@@ -1,4 +1,5 @@
 import type { BlockResult } from '../sources/blocksOfFile.ts';
+import { isSame } from './blockRows.ts';
 import { originOfFile } from './fileCopies.ts';
 import type { Verification } from './verification.ts';
 
@@ -18,7 +19,13 @@ export class FileFeed {
   /** The last block of each folder. */
   readonly #last = new Map<
     string,
-    { readonly name: string; readonly channel: string; readonly number: number; readonly offset: number }
+    {
+      readonly name: string;
+      readonly channel: string;
+      readonly number: number;
+      readonly offset: number;
+      readonly hash: Uint8Array;
+    }
   >();
 
   constructor(verification: Verification | undefined) {
@@ -35,7 +42,10 @@ export class FileFeed {
     const origin = originOfFile(name);
     const last = this.#last.get(origin.copy);
     const before = place !== undefined && last?.name === name && last.offset < place.offset ? last : undefined;
-    const channel = (code === '' ? block?.channel : (before?.channel ?? block?.channel)) ?? null;
+    // A block whose transactions are destroyed shows its channel only by its link.
+    const linked =
+      block !== undefined && last !== undefined && isSame(last.hash, block.previousHash) ? last : undefined;
+    const channel = (code === '' ? block?.channel : (before?.channel ?? block?.channel ?? linked?.channel)) ?? null;
     if (code === 'fabric_x' || this.#verification === undefined) {
       return;
     }
@@ -48,7 +58,7 @@ export class FileFeed {
     if (before?.channel === channel && block.number > 0 && block.number <= before.number) {
       await this.#verification.take({ ...origin, channel, after: block.number - 1, reason: 'order' });
     }
-    this.#last.set(origin.copy, { name, channel, number: block.number, offset: place?.offset ?? 0 });
+    this.#last.set(origin.copy, { name, channel, number: block.number, offset: place?.offset ?? 0, hash: block.hash });
     const delivered = { ...origin, channel, block, taking: isRestored === true ? 'restored' : 'collected' } as const;
     return isFollowed ? this.#verification.offer(delivered) : this.#verification.take(delivered);
   }

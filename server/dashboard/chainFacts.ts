@@ -42,6 +42,10 @@ const TEXTS = defineTexts('chainFacts', {
     '{channel}: FTL cannot confirm who signed the blocks from {block} on, because it lacks a configuration block before them. Collect from a peer that has block 0. One that joined from a snapshot has not.',
     '{channel}：FTL 无法确认从区块 {block} 起的签名者，因为缺少之前的某个配置区块。请从拥有区块 0 的节点收集。通过快照加入的节点没有该区块。',
   ],
+  afterFault: [
+    '{channel}: FTL cannot confirm who signed the blocks from {block} on, because block {failed} has failed its check.',
+    '{channel}：FTL 无法确认从区块 {block} 起的签名者，因为区块 {failed} 未通过检查。',
+  ],
   onlyGenesis: [
     '{channel}: FTL has verified no block after block 0, which nobody signs.',
     '{channel}：FTL 尚未验证区块 0 之后的任何区块，而区块 0 没有人签名。',
@@ -143,8 +147,9 @@ async function openFacts(period: VerifiedPeriod): Promise<Fact[]> {
     return facts;
   }
   const [block] = examinedBlocks(found).within([used]).ranges[0] ?? used;
-  const text =
-    block === 0 && found.genesis.length === 1 ? TEXTS.onlyGenesis({ channel }) : TEXTS.unanchored({ channel, block });
+  const [failed] = faulty.without(authenticBlocks(found).ranges).within([[0, block]]).ranges[0] ?? [];
+  const later = failed === undefined ? TEXTS.unanchored({ channel, block }) : TEXTS.afterFault({ channel, block, failed });
+  const text = block === 0 && found.genesis.length === 1 ? TEXTS.onlyGenesis({ channel }) : later;
   return [...facts, (await pendingFact(period, open)) ?? fact('unknown', text, { path: blockPath(channel, block) })];
 }
 

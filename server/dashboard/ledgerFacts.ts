@@ -1,6 +1,7 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
 import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
 import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
+import type { LedgerCopy } from '#trace/checkpoints/verificationMarks.ts';
 import { blockPath, blocksPath } from '#trace/pagePaths.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type Basis, fact, findingFacts } from './facts.ts';
@@ -9,6 +10,7 @@ import type { DashboardPeriod, Fact } from './schemas.ts';
 import type { VerifiedPeriod } from './verifiedPeriod.ts';
 
 const MAX_NAMED = 4;
+const EPOCH = new Date(0).toISOString();
 
 const TEXTS = defineTexts('ledgerFacts', {
   same: [
@@ -99,26 +101,29 @@ async function copiesFact(
   const to = new Date(
     Math.max(Date.parse(period.from) + 1, Math.min(Date.parse(period.to), now - MINUTE_MS)),
   ).toISOString();
-  if (found.copies.length < 2 || found.genesis.length > 1) {
+  const copies = found.copies.filter(({ examined }) => examined.length > 0);
+  if (copies.length < 2 || found.genesis.length > 1) {
     return null;
   }
-  const complete: { readonly name: string; readonly last: number }[] = [];
-  for (const { name, sound } of found.copies) {
-    const last = Math.max(0, ...sound.map(([, end]) => end));
-    if (last > 0 && (await verified.firstUsed(stored.without(sound), { to })) === undefined) {
-      complete.push({ name, last });
+  // In a period without blocks, the earlier ones decide.
+  const scope = (await verified.firstUsed(stored, { to })) === undefined ? { from: EPOCH, to } : { to };
+  const complete: LedgerCopy[] = [];
+  for (const copy of copies) {
+    if (copy.sound.some(([, last]) => last > 0) && (await verified.firstUsed(stored.without(copy.sound), scope)) === undefined) {
+      complete.push(copy);
     }
   }
+  const block = complete.reduce((common, { sound }) => common.within(sound), stored).ranges.at(-1)?.[1];
   const [count, link] = [complete.length, { path: blocksPath(channel) }];
-  if (count < 2) {
-    return fact('unknown', TEXTS.incomplete({ channel, count: found.copies.length }), link);
+  if (count < 2 || block === undefined) {
+    return fact('unknown', TEXTS.incomplete({ channel, count: copies.length }), link);
   }
   // FTL cannot know whose copies they are, so the reader must. A limited account gets no names.
   const list = complete.map(({ name }) => name);
   const names = list.includes('') || count > MAX_NAMED ? '' : TEXTS.names({ names: { list } });
   return count < peers
     ? fact('unknown', TEXTS.someCopies({ channel, count, names, all: peers }), link)
-    : fact('yes', TEXTS.copies({ channel, count, names, block: Math.min(...complete.map(({ last }) => last)) }), link);
+    : fact('yes', TEXTS.copies({ channel, count, names, block }), link);
 }
 
 function factOf(ledger: LedgerComparison, period: DashboardPeriod, now: number): Fact {

@@ -1,6 +1,6 @@
 import { searchOf } from '#trace/figures.ts';
 import { messageOf } from '#trace/texts/render.ts';
-import { defineTexts } from '#trace/texts/templates.ts';
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { RequestContext } from '../http/operation.ts';
 import { coverageFacts } from './coverageFacts.ts';
@@ -23,6 +23,7 @@ const TEXTS = defineTexts('reliance', {
     'Yes for this copy: it is whole and duly approved. FTL cannot tell whether all other copies agree.',
     '这份副本可信：它完整且获得了所需的批准。FTL 无法判断其他副本是否都一致。',
   ],
+  elsewhere: ['But checks failed outside this period.', '但本期之外有检查未通过。'],
   partly: ['In part. FTL can confirm only {count} of 3 points.', '部分可信。三项中 FTL 只能确认 {count} 项。'],
   unknown: ['Cannot tell. FTL can confirm none of the 3 points.', '无法判断。三项中 FTL 一项也无法确认。'],
 });
@@ -53,9 +54,10 @@ export async function readReliance(
     return { topic, question: messageOf(TEXTS[topic]()), answer, facts: shown };
   });
   const verdict = verdictOf((topic) => answerOf(facts[topic]));
+  const hasFailedElsewhere = verdict.answer !== 'no' && basis.verified.some(({ found }) => found.faults.length > 0);
   const isOpen = [facts.coverage, facts.policies].flat().some(({ answer }) => answer === 'unknown');
   return {
-    verdict: { answer: verdict.answer, ...messageOf(verdict.text) },
+    verdict: { answer: verdict.answer, ...messageOf(hasFailedElsewhere ? paragraph(verdict.text, TEXTS.elsewhere()) : verdict.text) },
     transactions: {
       count: recordedIn(statistics.states),
       search: searchOf('total', { state: RECORDED, ...scopeOf(period) }),

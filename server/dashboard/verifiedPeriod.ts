@@ -62,7 +62,7 @@ export class VerifiedPeriod {
   /** The first of these ranges that holds a transaction of the period. */
   async firstUsed(
     blocks: NumberRanges,
-    more: Pick<TraceQuery, 'chaincode' | 'to'> = {},
+    more: Pick<TraceQuery, 'chaincode' | 'from' | 'to'> = {},
   ): Promise<NumberRange | undefined> {
     const { ranges } = blocks;
     for (const range of ranges.length > MAX_RANGES ? [[ranges[0]![0], ranges.at(-1)![1]] as const] : ranges) {

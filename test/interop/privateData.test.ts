@@ -95,7 +95,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       stack.defer(async () => void (await ftl.end()));
       const get = async (path: string) => (await fetch((await ftl.url) + path)).text();
       const reliance = async () =>
-        JSON.parse(await get(`/api/v1/dashboard/reliance?${new URLSearchParams({ ...ALWAYS })}`)) as Reliance;
+        JSON.parse(await get(`/api/v1/dashboard/reliance?from=${ALWAYS.from}&to=${ALWAYS.to}`)) as Reliance;
       const height = async () => Number(/^ftl_verification_height.* (\d+)$/m.exec(await get('/metrics'))?.[1]);
       await expect.poll(reliance, PATIENTLY).toMatchObject({ verdict: { answer: 'yes' } });
       const before = await height();

@@ -16,6 +16,7 @@ import type { Delivered } from '#collector/verification/verifierApi.ts';
 import { get } from '#test/kit/longLedger/wire.ts';
 import { writeLongLedger } from '#test/kit/longLedger/writeLongLedger.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import type { ChannelResults } from '#trace/checkpoints/verificationMarks.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -42,14 +43,15 @@ function keyOf(identity: Uint8Array) {
 
 const signatures = envelopes
   .filter(({ channelHeader }) => channelHeader.type === 3)
-  .flatMap(({ payloadBytes, signature, signatureHeader, transaction: { action } }) => [
-    { key: keyOf(signatureHeader.creator), data: payloadBytes, signature },
-    ...action.endorsements.map((one) => ({
-      key: keyOf(one.endorser),
-      data: Buffer.concat([action.proposalResponsePayloadBytes, one.endorser]),
-      signature: one.signature,
-    })),
-  ]);
+  .flatMap(({ payloadBytes, signature, signatureHeader, transaction: { action } }) =>
+    [{ key: keyOf(signatureHeader.creator), data: payloadBytes, signature }].concat(
+      action.endorsements.map((one) => ({
+        key: keyOf(one.endorser),
+        data: Buffer.concat([action.proposalResponsePayloadBytes, one.endorser]),
+        signature: one.signature,
+      })),
+    ),
+  );
 
 async function measured(work: () => Promise<void> | void): Promise<{ all: number; main: number; wall: number }> {
   const [all, main, began] = [process.cpuUsage(), process.threadCpuUsage(), performance.now()];
@@ -64,15 +66,16 @@ async function measured(work: () => Promise<void> | void): Promise<{ all: number
 
 async function verifyLedger(path: string): Promise<void> {
   const verifier = await openVerifierInThread({ path, stored: new Map() }, async () => null);
-  let report;
+  let results: ChannelResults | undefined;
   for (let at = 0; at < blocks.length; at += BLOCKS_A_BATCH) {
     const batch = blocks.slice(at, at + BLOCKS_A_BATCH);
-    report = await verifier.take(
+    const report = await verifier.take(
       batch.map((block): Delivered => ({ channel, copy: 'own', block, taking: 'collected' })),
     );
+    results = report.channels[0]!.results;
   }
   await verifier.close();
-  const { runs, faults, doubts } = report!.channels[0]!.results;
+  const { runs, faults, doubts } = results!;
   if (runs[0]?.last !== blocks.length - 1 || faults.length + doubts.length + runs[0].doubts.length > 0) {
     throw new Error(`The ledger did not pass: ${JSON.stringify({ runs, faults, doubts })}`);
   }

@@ -20,6 +20,13 @@ async function verified(ledger: Parameters<typeof writeLedger>[1]) {
   }
 }
 
+const defines = ({ envelopes }: BlockView) =>
+  envelopes.some((envelope) =>
+    tryOr(() => envelope.transaction.action.readWriteSet.namespaces, []).some(
+      ({ namespace, writes }) => holdsDefinitions(namespace) && writes.length > 0,
+    ),
+  );
+
 describe('ledgers that Go peers have written', () => {
   const RECORDED = [
     ['Fabric 2.5', 'fabric-v2.5.9/blocks'],
@@ -55,13 +62,6 @@ describe('ledgers that Go peers have written', () => {
       expect(later.faults).toEqual([]);
     },
   );
-
-  const defines = ({ envelopes }: BlockView) =>
-    envelopes.some((envelope) =>
-      tryOr(() => envelope.transaction.action.readWriteSet.namespaces, []).some(
-        ({ namespace, writes }) => holdsDefinitions(namespace) && writes.length > 0,
-      ),
-    );
 
   it.each(RECORDED)(
     'accuses no part of a ledger with %s if a block with a definition is missing',

@@ -11,6 +11,7 @@ import type { OpenVerifier } from '#collector/verification/verifierApi.ts';
 import { readVerdict } from '#diagnosis/verdict/readVerdict.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
+import { readReliance } from '#server/dashboard/readReliance.ts';
 import { applyRetention } from '#store/applyRetention.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -46,6 +47,7 @@ const verifier = () => ({ verification: { path: `${folder}/verifier` } });
 const importLedger = (blocks: readonly BlockView[], name = 'peer0') =>
   importInto(store, [writeLedger(`${folder}/${name}`, blocks)], verifier());
 const days = (first: number, last: number) => ({ from: dayOf(first).toISOString(), to: dayOf(last + 1).toISOString() });
+const lastVerified = async () => (await readVerification(store))[0]?.runs[0]?.last;
 const put = (key: string) => ({ writes: [{ key, value: 'v' }] });
 const traceOf = async (block: BlockView, reader: Pick<TraceStore, 'trace'> = store) =>
   (await reader.trace({ channel: CHANNEL, txId: block.envelopes[0]!.channelHeader.txId }))!;
@@ -138,11 +140,20 @@ describe('a failed check', () => {
     expect(await answersOf(store, days(2, 2))).toMatchObject({ coverage: 'yes', policies: 'yes' });
   });
 
+  it('is found in a last block that names no channel any more', async () => {
+    const { blocks } = new OwnLedger().calls(3);
+    const { number, previousHash, dataHash, metadata } = blocks[4]!;
+    const data = [Uint8Array.of(255, 255, 255)];
+    await importLedger(blocks.with(4, BlockView.fromParts({ number, previousHash, dataHash, metadata, data })));
+    expect(await answersOf(store)).toMatchObject({ coverage: 'no', policies: 'unknown' });
+  });
+
   it('is only a note in other periods', async () => {
     await importLedger(new OwnLedger().call(put('k'), { endorsers: [org1.node] }).calls(3).blocks);
     const later = await answersOf(store, days(3, 5));
     expect([(await answersOf(store, days(2, 2))).policies, later.policies]).toEqual(['no', 'yes']);
     expect(later.told(null, 'policies')).toContain('own: outside this period, 1 check failed, in block 2.');
+    expect((await readReliance({ store }, days(3, 5))).verdict.message).toContain('failed outside this period');
   });
 
   it('says that a peer’s state differed if a valid transaction read an existing key as absent', async () => {
@@ -227,6 +238,12 @@ describe('copies', () => {
     expect((await answersOf(store, days(4, 5))).told('yes', 'ledgers')).toEqual([
       expect.stringMatching(/peer0.*peer1/),
     ]);
+  });
+
+  it('do not agree in an empty period if they have no block in common', async () => {
+    await importLedger(blocks.slice(0, 3));
+    await importLedger(blocks.slice(3), 'peer1');
+    expect((await answersOf(store, days(20, 21))).ledgers).toBe('unknown');
   });
 
   it('leave the ledger whole if an edited block is intact in another', async () => {
@@ -384,16 +401,15 @@ describe('a followed ledger', () => {
         close: () => real.close(),
       };
     };
-    const last = async () => (await readVerification(store))[0]?.runs[0]?.last;
     const paths = [writeBlockFiles(`${folder}/peer0`, large.slice(0, 3))];
     await collect({ blocks: paths, verification: { path: `${folder}/verifier`, blockPaths: paths } }, flaky);
-    await expect.poll(last).toBe(2);
+    await expect.poll(lastVerified).toBe(2);
     isBroken = true;
     writeBlockFiles(`${folder}/peer0`, large.slice(3, 8));
     await expect.poll(() => failures, { timeout: 10_000 }).toBe(2);
     writeBlockFiles(`${folder}/peer0`, large.slice(8));
     isBroken = false;
-    await expect.poll(last, { timeout: 20_000 }).toBe(10);
+    await expect.poll(lastVerified, { timeout: 20_000 }).toBe(10);
   });
 
   it.each([
@@ -415,9 +431,18 @@ it('confirms no period after the end of a copy, and says where it ends', async (
     [days(2, 3), days(3, 9), days(5, 9)].map((one) => answersOf(store, one)),
   );
   expect([before!.coverage, within!.coverage, after!.coverage]).toEqual(['yes', 'yes', 'unknown']);
-  expect(before!.told(null).join()).not.toContain('ends');
-  expect(within!.told(null).join()).toContain('ends on 2026-01-05');
-  expect(after!.told('unknown', 'coverage')).toEqual([expect.stringContaining('ends before this period')]);
+  expect(before!.told(null).join()).not.toContain('last block');
+  expect(within!.told(null).join()).toContain('own (2026-01-05)');
+  expect(after!.told('unknown', 'coverage')).toEqual([expect.stringContaining('before this period')]);
+});
+
+it('confirms no period after the end of an orderer’s copy, although another channel goes on', async () => {
+  await importLedger(
+    new OwnLedger().calls(3).blocks.map((block) => block.withMetadata(block.metadata.with(2, new Uint8Array()))),
+  );
+  await importLedger(await ledgerOf('fabric-v2.5.9/blocks'), 'other');
+  const later = await answersOf(store, { ...ALWAYS, from: dayOf(9).toISOString() });
+  expect(later.told('unknown', 'coverage')).toEqual([expect.stringMatching(/before this period.*own \(2026-01-05\)/)]);
 });
 
 it('keeps no values, forgets the names of keys with retention, and still compares their versions', async () => {
