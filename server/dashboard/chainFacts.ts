@@ -148,7 +148,8 @@ async function openFacts(period: VerifiedPeriod): Promise<Fact[]> {
   }
   const [block] = examinedBlocks(found).within([used]).ranges[0] ?? used;
   const [failed] = faulty.without(authenticBlocks(found).ranges).within([[0, block]]).ranges[0] ?? [];
-  const later = failed === undefined ? TEXTS.unanchored({ channel, block }) : TEXTS.afterFault({ channel, block, failed });
+  const later =
+    failed === undefined ? TEXTS.unanchored({ channel, block }) : TEXTS.afterFault({ channel, block, failed });
   const text = block === 0 && found.genesis.length === 1 ? TEXTS.onlyGenesis({ channel }) : later;
   return [...facts, (await pendingFact(period, open)) ?? fact('unknown', text, { path: blockPath(channel, block) })];
 }

@@ -32,8 +32,13 @@ export async function endFacts({ store, period, verified }: Basis, now: number):
     }),
   );
   const early = ends.filter(({ at }) => at < to);
-  return Array.from(Map.groupBy(early, ({ at }) => Math.max(at, followed) < from), ([isBefore, own]) => {
-    const list = own.map(({ channel, at }) => TEXTS.end({ channel, day: new Date(at).toISOString().slice(0, 10) }));
-    return isBefore ? fact('unknown', TEXTS.before({ ends: { list } })) : fact(null, TEXTS.within({ ends: { list } }));
-  });
+  return Array.from(
+    Map.groupBy(early, ({ at }) => Math.max(at, followed) < from),
+    ([isBefore, own]) => {
+      const list = own.map(({ channel, at }) => TEXTS.end({ channel, day: new Date(at).toISOString().slice(0, 10) }));
+      return isBefore
+        ? fact('unknown', TEXTS.before({ ends: { list } }))
+        : fact(null, TEXTS.within({ ends: { list } }));
+    },
+  );
 }

@@ -109,7 +109,10 @@ async function copiesFact(
   const scope = (await verified.firstUsed(stored, { to })) === undefined ? { from: EPOCH, to } : { to };
   const complete: LedgerCopy[] = [];
   for (const copy of copies) {
-    if (copy.sound.some(([, last]) => last > 0) && (await verified.firstUsed(stored.without(copy.sound), scope)) === undefined) {
+    if (
+      copy.sound.some(([, last]) => last > 0) &&
+      (await verified.firstUsed(stored.without(copy.sound), scope)) === undefined
+    ) {
       complete.push(copy);
     }
   }

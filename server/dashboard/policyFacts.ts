@@ -92,7 +92,10 @@ async function openFacts(period: VerifiedPeriod): Promise<Fact[]> {
   const { channel, found, stored, faulty } = period;
   const run = wholeRun(found);
   const block = (run?.last ?? -1) + 1;
-  const facts = [...(await undecidedFacts(period, run?.doubts ?? [])), ...doubtFacts(period, (doubt) => isObstacle(doubt) || doubt.reason === 'unreadable')];
+  const facts = [
+    ...(await undecidedFacts(period, run?.doubts ?? [])),
+    ...doubtFacts(period, (doubt) => isObstacle(doubt) || doubt.reason === 'unreadable'),
+  ];
   const open = stored.without([[0, block - 1], ...blocksOf(found.doubts.filter(isObstacle)).ranges]);
   if (found.copies.length + period.gaps.lastBlock > 0 && (await period.firstUsed(open)) !== undefined) {
     const text = faulty.has(block) ? TEXTS.altered : examinedBlocks(found).has(block) ? TEXTS.again : TEXTS.earlier;

@@ -57,7 +57,10 @@ export async function readReliance(
   const hasFailedElsewhere = verdict.answer !== 'no' && basis.verified.some(({ found }) => found.faults.length > 0);
   const isOpen = [facts.coverage, facts.policies].flat().some(({ answer }) => answer === 'unknown');
   return {
-    verdict: { answer: verdict.answer, ...messageOf(hasFailedElsewhere ? paragraph(verdict.text, TEXTS.elsewhere()) : verdict.text) },
+    verdict: {
+      answer: verdict.answer,
+      ...messageOf(hasFailedElsewhere ? paragraph(verdict.text, TEXTS.elsewhere()) : verdict.text),
+    },
     transactions: {
       count: recordedIn(statistics.states),
       search: searchOf('total', { state: RECORDED, ...scopeOf(period) }),
