@@ -339,7 +339,10 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
       networks,
       logger,
     );
-    const targets = [targetAt(stack.use(await operationsService()).url, P1)];
+    const { url, operations } = stack.use(await operationsService());
+    // This metric appears with the first garbage collection, which may come before the scrape of only one server.
+    operations.registry.removeSingleMetric('nodejs_gc_duration_seconds');
+    const targets = [targetAt(url, P1)];
     for (const { name, transactions, store } of networks) {
       const monitoring = {
         targets: () => targets,
