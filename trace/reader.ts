@@ -1,5 +1,6 @@
 import type { BehaviourReader } from './behaviour/sums.ts';
 import type { BlockDetails, BlockOverview } from './block.ts';
+import { HEARTBEAT_PREFIX } from './checkpoints/heartbeats.ts';
 import type { ChannelVerification } from './checkpoints/verificationMarks.ts';
 import type { Contents } from './record/contents.ts';
 import type { KeyReader } from './keys/keyReader.ts';
@@ -236,3 +237,6 @@ export interface WholeReader extends TraceReader {
 export type AnyReader = WholeReader | LimitedReader;
 
 export const isLimited = (reader: AnyReader): reader is LimitedReader => reader.visibility !== undefined;
+
+export const heartbeatsOf = (reader: AnyReader): Promise<Map<string, string>> =>
+  isLimited(reader) ? reader.heartbeats() : reader.checkpoints(HEARTBEAT_PREFIX);

@@ -3,9 +3,9 @@ import { shownLag } from '#trace/lag.ts';
 import { compareLedgers } from '../ledgers/compareLedgers.ts';
 import { checkConfiguration } from '../configuration/checkConfiguration.ts';
 import { readExpiries } from '../configuration/expiry/expiryBatches.ts';
-import { HEARTBEAT_PREFIX, readHeartbeats, STOPPED_AFTER_MS } from '#trace/checkpoints/heartbeats.ts';
+import { readHeartbeats, STOPPED_AFTER_MS } from '#trace/checkpoints/heartbeats.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
-import { isLimited } from '#trace/reader.ts';
+import { heartbeatsOf } from '#trace/reader.ts';
 import { verificationOf } from '#trace/verification/shownVerification.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/readIncidents.ts';
 import { withoutNotices } from '../incidents/notices.ts';
@@ -31,7 +31,7 @@ export async function readVerdict(
   const lag = await shownLag(store);
   const [all, heartbeats, nodes, leaders, ledgers, certificates, traces, calls, lastFailure] = await Promise.all([
     shownIncidents(store),
-    isLimited(store) ? store.heartbeats() : store.checkpoints(HEARTBEAT_PREFIX),
+    heartbeatsOf(store),
     store.nodes(),
     store.leaders(undefined, true),
     compareLedgers(store),

@@ -436,6 +436,13 @@ it('confirms no period after the end of a copy, and says where it ends', async (
   expect(after!.told('unknown', 'coverage')).toEqual([expect.stringContaining('before this period')]);
 });
 
+it('does not date the end of a copy for an account that may not see its last transactions', async () => {
+  await importLedger(new OwnLedger().calls(3).blocks);
+  const limited = new VisibleStore(store, { organizations: ['Org3MSP'], channels: null }, {} as VisibleDecisions);
+  const after = await answersOf(limited, days(5, 9));
+  expect(after.told('unknown', 'coverage')).toEqual([expect.stringMatching(/sees no transaction.*: own\.$/)]);
+});
+
 it('confirms no period after the end of an orderer’s copy, although another channel goes on', async () => {
   await importLedger(
     new OwnLedger().calls(3).blocks.map((block) => block.withMetadata(block.metadata.with(2, new Uint8Array()))),
