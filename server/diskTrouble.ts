@@ -1,5 +1,6 @@
 import { causeChain } from '#base/causeChain.ts';
 import { noRoomReason } from '#base/noRoom.ts';
+import { sqliteCodeOf } from '#store/sqlite/database/database.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 
@@ -19,12 +20,11 @@ const [SQLITE_READONLY, SQLITE_FULL] = [8, 13];
 /** The cause and the remedy, without any path, if an error comes from a full or read-only disk. Null for any other error. */
 export function diskTrouble(error: unknown): Text | null {
   for (const cause of causeChain(error)) {
-    const { code, errcode = 0 } = cause as { readonly code?: unknown; readonly errcode?: number };
-    // The low byte is SQLite's primary result code.
-    if (code === 'disk_full' || (errcode & 0xff) === SQLITE_FULL || noRoomReason(cause) !== null) {
+    const { code } = cause as { readonly code?: unknown };
+    if (code === 'disk_full' || sqliteCodeOf(cause) === SQLITE_FULL || noRoomReason(cause) !== null) {
       return TEXTS.full();
     }
-    if (code === 'read_only' || code === 'EROFS' || (errcode & 0xff) === SQLITE_READONLY) {
+    if (code === 'read_only' || code === 'EROFS' || sqliteCodeOf(cause) === SQLITE_READONLY) {
       return TEXTS.readOnly();
     }
   }

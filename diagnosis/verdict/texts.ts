@@ -141,7 +141,10 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   ],
   differ: ['The ledgers of {channel} differ, starting at block {block}', '{channel} 的账本自区块 {block} 起不一致'],
   failedCheck: ['Block {block} of {channel} has failed verification', '{channel} 的区块 {block} 未通过验证'],
-  failedCheckHint: ['The audit dashboard lists all failed checks.', '监管看板会列出所有未通过的检查。'],
+  failedCheckHint: [
+    'The audit dashboard shows whether further checks failed.',
+    '监管看板会显示是否还有其他检查未通过。',
+  ],
   severalNetworks: ['several networks have a channel {channel}', '多个网络都有通道 {channel}'],
   separateStores: ['Use one store for each network.', '请为每个网络使用单独的存储。'],
   noCalls: ['no recent successful call seen', '近期未见成功的调用'],

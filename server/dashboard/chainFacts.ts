@@ -59,8 +59,8 @@ const TEXTS = defineTexts('chainFacts', {
     '{channel}：在区块 {block}{source} 中，某个无人签名的部分（例如节点的提交哈希）与其余内容不符。该副本已损坏或被编辑过。',
   ],
   commit_hashes: [
-    '{channel}: two copies of block {block}{source} have different commit hashes, which nobody signs. One of them is damaged or was edited.',
-    '{channel}：区块 {block}{source} 的两份副本的提交哈希不同，而该哈希没有人签名。其中一份已损坏或被编辑过。',
+    '{channel}: two copies of block {block}{source} have different commit hashes, which nobody signs. One of them is damaged or was edited, or their validation codes differ in an earlier block.',
+    '{channel}：区块 {block}{source} 的两份副本的提交哈希不同，而该哈希没有人签名。其中一份已损坏或被编辑过，或者两者在更早区块中的验证码不同。',
   ],
   surplus_signature: [
     '{channel}: block {block}{source} has enough signatures of orderers, but also an invalid one.',

@@ -2,7 +2,7 @@ import type { FaultSpan } from '#trace/checkpoints/verificationMarks.ts';
 import { blockPath } from '#trace/pagePaths.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { faultText } from '#trace/verification/faultText.ts';
-import { authenticBlocks, blocksOf } from '#trace/verification/verifiedBlocks.ts';
+import { isIntactElsewhere } from '#trace/verification/verifiedBlocks.ts';
 import { type Basis, fact } from './facts.ts';
 import { counted } from './periodFigures.ts';
 import type { Fact, Topic } from './schemas.ts';
@@ -35,7 +35,7 @@ function topicOf({ found }: VerifiedPeriod, span: FaultSpan): Topic {
   if (kind === 'code' || kind === 'configuration') {
     return 'policies';
   }
-  const hasIntactCopy = kind !== 'link' && blocksOf([span]).without(authenticBlocks(found).ranges).size === 0;
+  const hasIntactCopy = kind !== 'link' && isIntactElsewhere(found, span);
   return kind === 'copies' || kind === 'fork' || hasIntactCopy ? 'ledgers' : 'coverage';
 }
 

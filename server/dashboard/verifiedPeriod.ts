@@ -5,7 +5,7 @@ import type { ChannelVerification, FaultSpan, Span } from '#trace/checkpoints/ve
 import type { BlockGaps } from '#trace/keys/keyReader.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { verificationOf } from '#trace/verification/shownVerification.ts';
-import { authenticBlocks, blocksOf, unverified } from '#trace/verification/verifiedBlocks.ts';
+import { blocksOf, isIntactElsewhere, unverified } from '#trace/verification/verifiedBlocks.ts';
 import type { DashboardPeriod } from './schemas.ts';
 
 /** More ranges than this are asked about as one, which can only turn a Yes into Cannot tell. */
@@ -96,9 +96,8 @@ export class VerifiedPeriod {
     if (this.overlaps(span) || ['code', 'copies', 'configuration'].includes(span.fault.kind)) {
       return this.overlaps(span);
     }
-    const blocks = blocksOf([span]);
-    return blocks.without(authenticBlocks(this.found).ranges).size === 0
-      ? (await this.firstUsed(blocks)) !== undefined
+    return isIntactElsewhere(this.found, span)
+      ? (await this.firstUsed(blocksOf([span]))) !== undefined
       : (await this.sideOf([span.first, span.last])) === null;
   }
 

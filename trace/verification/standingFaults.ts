@@ -1,6 +1,6 @@
 import type { NumberRanges } from '#base/numberRanges.ts';
 import type { ChannelResults, ChannelVerification, FaultSpan } from '../checkpoints/verificationMarks.ts';
-import { authenticBlocks, blocksOf, examinedBlocks } from './verifiedBlocks.ts';
+import { blocksOf, examinedBlocks, isIntactElsewhere } from './verifiedBlocks.ts';
 
 /** A copy that is this many blocks behind the others is taken as abandoned, like a file that was imported once. */
 const ABANDONED_BLOCKS = 100;
@@ -19,9 +19,8 @@ export function standingFaults(found: ChannelVerification): FaultSpan[] {
   const newest = examinedBlocks(found).ranges.at(-1)?.[1] ?? 0;
   const inUse = found.copies.filter(({ examined }) => examined.some(([, last]) => last > newest - ABANDONED_BLOCKS));
   const stands = (span: FaultSpan) =>
-    [authenticBlocks(found).ranges, ...inUse.filter(({ name }) => name === span.copy).map(({ sound }) => sound)].some(
-      (intact) => blocksOf([span]).without(intact).size > 0,
-    );
+    !isIntactElsewhere(found, span) ||
+    inUse.some(({ name, sound }) => name === span.copy && blocksOf([span]).without(sound).size > 0);
   return found.faults
     .filter((span) => !isAltered(span) || stands(span))
     .toSorted((one, other) => one.first - other.first);

@@ -18,6 +18,9 @@ export const unverified = (channel: string): ChannelVerification => ({
 export const authenticBlocks = ({ runs }: ChannelVerification): NumberRanges =>
   blocksOf(runs.filter(({ isAnchored, last }) => isAnchored && last > 0));
 
+export const isIntactElsewhere = (found: ChannelVerification, span: Span): boolean =>
+  blocksOf([span]).without(authenticBlocks(found).ranges).size === 0;
+
 /** The longest run that knows the whole state, and so can confirm validation codes. */
 export const wholeRun = ({ runs }: ChannelVerification): VerifiedRun | undefined =>
   runs.filter(({ first }) => first === 0).toSorted((one, other) => other.last - one.last)[0];
