@@ -15,6 +15,8 @@ export interface StatisticsQuery {
   readonly by?: readonly Breakdown[];
   /** Adds so many `topFunctions` to each organisation of the breakdown. */
   readonly topFunctions?: number;
+  /** Leaves the percentiles and medians empty. Only they need a scan, as stored sums hold all counts. */
+  readonly withoutDurations?: true;
   /** Counts only visible transactions, in the form that the view shows. Only `edges` name all clients. */
   readonly view?: View;
 }

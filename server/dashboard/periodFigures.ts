@@ -9,7 +9,7 @@ export const ALL = 1e9;
 
 /** All parts ask the same question, so that the store computes its answer once. */
 export const statisticsOf = (store: UserStore, period: DashboardPeriod): Promise<Statistics> =>
-  store.statistics({ ...period, by: ['organization', 'finding'], topFunctions: 3 });
+  store.statistics({ ...period, by: ['organization', 'finding'], topFunctions: 3, withoutDurations: true });
 
 export const scopeOf = ({ from, to, channel }: DashboardPeriod): Scope => ({ channel, since: from, until: to });
 

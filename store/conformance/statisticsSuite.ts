@@ -61,6 +61,15 @@ export function statisticsSuite(newStore: NewStore): void {
       await expect(store.statistics({ from: 'x' })).rejects.toMatchObject({ code: 'invalid_query' });
     });
 
+    it('gives the same counts without durations', async () => {
+      const store = await withConflicts(newStore, { blocks: 20, every: 5 });
+      await refreshAll(store);
+      const { latency, edges, ...counts } = await store.statistics({ withoutDurations: true });
+      expect(await store.statistics({})).toMatchObject(counts);
+      expect(counts.outcomes).toEqual({ MVCC_READ_CONFLICT: 4, VALID: 16 });
+      expect([latency.total.count, ...new Set(edges.map(({ medianUs }) => medianUs))]).toEqual([0, null]);
+    });
+
     it('leaves queries out of all durations, and rejected proposals out of the total', async () => {
       const call = (ms: number, point: Given['point'], name: string, status?: number) =>
         record({

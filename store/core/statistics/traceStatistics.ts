@@ -11,7 +11,7 @@ import type {
   StatisticsQuery,
 } from '#trace/statistics.ts';
 import { complete, type Task } from '../task.ts';
-import { SAMPLE } from './durationSample.ts';
+import { durationsOf, SAMPLE, sampleSizeFor } from './durationSample.ts';
 import { figuresOf } from './figures.ts';
 import { loadDurations } from './loadDurations.ts';
 import { loadActivity, loadCounts, loadStates } from './loadFigures.ts';
@@ -67,7 +67,9 @@ export class TraceStatistics {
     const bucketUs = bucketWidth(query, ends);
     const buckets = { range, ends: stored, bucketUs };
     const counts = yield* loadCounts(traces, buckets);
-    const durations = yield* loadDurations(traces, buckets, counts, this.#exactUpTo);
+    const durations = query.withoutDurations
+      ? durationsOf([], sampleSizeFor(counts, this.#exactUpTo), 1)
+      : yield* loadDurations(traces, buckets, counts, this.#exactUpTo);
     expired.counts.forEach(({ at, kind, count }) => counts.addTraces(bucketAt(at, bucketUs), kind, count));
     if (traces.eachReread) {
       yield* traces.eachReread(range, ({ at, kind, count }) => counts.addTraces(bucketAt(at, bucketUs), kind, -count));
