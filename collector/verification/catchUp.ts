@@ -102,9 +102,12 @@ export class CatchUp implements AsyncDisposable {
     maxBytes: number,
     verify: (blocks: Delivered<BlockView>[]) => Promise<void>,
   ) {
-    entry.retryAt = performance.now() + backoffDelay(entry.failures++, RETRY);
-    const read = await entry.copy.read(from, to, maxBytes);
-    const blocks = await asStored(this.#store, read);
+    const fail = (error: unknown): never => {
+      entry.retryAt = performance.now() + backoffDelay(entry.failures++, RETRY);
+      throw error;
+    };
+    const read = await entry.copy.read(from, to, maxBytes).catch(fail);
+    const blocks = await asStored(this.#store, read).catch(fail);
     Object.assign(entry, { failures: 0, retryAt: 0 });
     if (blocks === null) {
       entry.spent.add(0, Infinity);
