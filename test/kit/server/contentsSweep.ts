@@ -340,8 +340,10 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
       logger,
     );
     const { url, operations } = stack.use(await operationsService());
-    // This metric appears with the first garbage collection, which may come before the scrape of only one server.
-    operations.registry.removeSingleMetric('nodejs_gc_duration_seconds');
+    // The series of the runtime, such as its active requests, come and go, so the two servers would scrape different ones.
+    for (const { name } of operations.registry.getMetricsAsArray().filter((one) => one.name.startsWith('nodejs_'))) {
+      operations.registry.removeSingleMetric(name);
+    }
     const targets = [targetAt(url, P1)];
     for (const { name, transactions, store } of networks) {
       const monitoring = {
