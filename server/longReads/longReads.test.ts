@@ -240,7 +240,7 @@ it.each([
   ['report.html?quotes=true&from=2020-01&to=2029-12', 'Assets'],
   ['evidence/missing?chaincode=basic&statement=ann', '"items"'],
 ])('moves the building of the ledger index to a worker for /%s', async (path, expected) => {
-  const { state, wrap } = endlessSearch(({ blocks }) => blocks !== undefined);
+  const { state, wrap } = endlessSearch(({ blocks, sort }) => blocks !== undefined && sort === 'block');
   using folder = temporaryFolder();
   const ledger = ledgerWithContents(
     [1, 2, 3].map((n) => ({ reads: { [`car${n}`]: null }, writes: { [`car${n}`]: { ID: `car${n}`, Owner: 'ann' } } })),
