@@ -17,6 +17,7 @@ import { recordedCodes } from '#fabric/verification/expectedCodes.ts';
 import type { Expectation, JudgedBlock } from '#fabric/verification/judgeBlock.ts';
 import { fitsCommitHash, hasSoundMetadata } from '#fabric/verification/unsignedMetadata.ts';
 import type { Database } from '#store/sqlite/database/database.ts';
+import type { BlockFault } from '#trace/record/blockFault.ts';
 import { type BlockRow, BlockRows, isSame } from './blockRows.ts';
 import { addDoubt, type ChannelProgress, copyIn, noProgress, noteBlock, type Run } from './channelProgress.ts';
 import { compareCodes } from './compareCodes.ts';
@@ -153,7 +154,7 @@ export class ChannelVerifier {
     }
     if (dialect === 'sm3') {
       examination.doubt('sm3', '');
-    } else if (!(await this.#checkOrderers(examination, row, parent))) {
+    } else if (!(await this.#checkOrderers(examination, row, parent, near))) {
       return null;
     }
     if (isUnlinked) {
@@ -213,7 +214,12 @@ export class ChannelVerifier {
   }
 
   /** Also finds the configuration after the block. @returns false if the signatures are invalid */
-  async #checkOrderers(examination: Examination, row: BlockRow, parent: BlockRow | undefined): Promise<boolean> {
+  async #checkOrderers(
+    examination: Examination,
+    row: BlockRow,
+    parent: BlockRow | undefined,
+    near: Near,
+  ): Promise<boolean> {
     const { block, number } = examination;
     const isConfig = isConfigBlock(block);
     const signatures = hash('sha256', block.metadata[0] ?? '', 'buffer').subarray(0, 16);
@@ -224,7 +230,9 @@ export class ChannelVerifier {
     if (typeof under?.bundle === 'string') {
       examination.doubt('unsupported', `configuration block ${under.number}: ${under.bundle}`);
     } else if (under !== undefined && (row.signed === null || !isSame(row.signed, signatures))) {
-      if (!(await this.#hasSignatures(examination, under.bundle))) {
+      const reason = await this.#whyUnsigned(examination, under.bundle);
+      if (reason !== null) {
+        examination.fault({ kind: 'signatures', reason, ...this.#uncheckedBefore(parent, near) });
         return false;
       }
       row.signed = signatures;
@@ -238,7 +246,7 @@ export class ChannelVerifier {
     return true;
   }
 
-  async #hasSignatures(examination: Examination, bundle: ChannelBundle): Promise<boolean> {
+  async #whyUnsigned(examination: Examination, bundle: ChannelBundle): Promise<string | null> {
     const { block, number } = examination;
     try {
       const { rejected } = await this.#modules.validator.checkOrderers(block, bundle);
@@ -250,14 +258,25 @@ export class ChannelVerifier {
       if (block.number !== number) {
         throw new CommitError('unexpected_number', block.number, `it follows block ${number - 1}`);
       }
-      return true;
+      return null;
     } catch (error) {
       if (!isBeyondFtl(error)) {
         throw error;
       }
-      examination.fault({ kind: 'signatures', reason: error.message.replace(`block ${number}: `, '') });
-      return false;
+      return error.message.replace(`block ${number}: `, '');
     }
+  }
+
+  /** Whoever changes a block that FTL cannot check, and links the later ones to it, breaks the first signature that FTL can check. */
+  #uncheckedBefore(parent: BlockRow | undefined, { same }: Near): Pick<BlockFault, 'uncheckedFrom'> {
+    if (parent?.signed !== null || same.some(({ signed, previous }) => signed && isSame(previous, parent.hash))) {
+      return {};
+    }
+    const { number } = parent;
+    const span = this.progress.doubts.find(
+      ({ reason, first, last }) => reason === 'unsupported' && first <= number && number <= last,
+    );
+    return { uncheckedFrom: span?.first ?? number };
   }
 
   /** The hash link decides, because a forged block could name an unknown configuration, or a replaced one that needs fewer signatures. */

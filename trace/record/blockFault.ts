@@ -26,6 +26,13 @@ export const BlockFault = z.object({
   source: z.string().describe('The node or file that delivered the copy').optional(),
   other: z.string().describe('The source of the block that it was compared with').optional(),
   reason: z.string().describe('What differs, in English').optional(),
+  uncheckedFrom: z
+    .int()
+    .min(0)
+    .describe(
+      'For `signatures`: no checked signature covers the blocks from this one on, so any of them may be the changed one',
+    )
+    .optional(),
   tx: z
     .object({
       id: z.string(),

@@ -50,6 +50,14 @@ const TEXTS = defineTexts('blockFault', {
     'Block {block} records transaction {tx} as {recorded}, but another copy has {expected}.',
     '区块 {block} 将交易 {tx} 记为 {recorded}，但另一份副本中是 {expected}。',
   ],
+  unchecked: [
+    'The change may also lie in block {before}, which no checked signature covers.',
+    '更改也可能发生在区块 {before} 中，没有任何经过检查的签名覆盖该区块。',
+  ],
+  uncheckedFrom: [
+    'The change may also lie in blocks {first} to {before}, which no checked signature covers.',
+    '更改也可能发生在区块 {first} 至 {before} 中，没有任何经过检查的签名覆盖这些区块。',
+  ],
   source: ['This copy came from {source}.', '这份副本来自 {source}。'],
   sources: ['It came from {source}, and the other from {other}.', '它来自 {source}，另一个来自 {other}。'],
   reason: ['What differs{reason}.', '差异{reason}。'],
@@ -79,11 +87,13 @@ function headOf(block: number, { kind, tx }: BlockFault): Text {
 
 /** Names the block, what is wrong, and the source. */
 export function faultText(block: number, fault: BlockFault): Text {
-  const { source, other, reason } = fault;
+  const { source, other, reason, uncheckedFrom: first } = fault;
+  const before = block - 1;
   const origin =
     source === undefined ? null : other === undefined ? TEXTS.source({ source }) : TEXTS.sources({ source, other });
   return paragraph(
     headOf(block, fault),
+    first === undefined ? null : TEXTS[first === before ? 'unchecked' : 'uncheckedFrom']({ first, before }),
     origin,
     reason === undefined ? null : TEXTS.reason({ reason: reasonGiven(reason) }),
   );

@@ -7,7 +7,11 @@ export const verificationOf = (reader: AnyReader): Promise<ChannelVerification[]
   isLimited(reader) ? reader.verification() : readVerification(reader);
 
 /** For a limited account. Sources are paths and addresses, and a reason may name keys and clients. */
-export const withoutOrigin = ({ kind, tx }: BlockFault): BlockFault => ({ kind, ...(tx && { tx }) });
+export const withoutOrigin = ({ kind, uncheckedFrom, tx }: BlockFault): BlockFault => ({
+  kind,
+  ...(uncheckedFrom !== undefined && { uncheckedFrom }),
+  ...(tx && { tx }),
+});
 
 /** An account that is limited to organisations learns of a transaction's fault only through the findings of those that it sees. */
 export function verificationSeenBy(

@@ -30,11 +30,13 @@ type Draw = (below: number) => number;
 
 const flipped = (bytes: Uint8Array, at: number, draw: Draw): Uint8Array =>
   Uint8Array.from(bytes).with(at, bytes[at]! ^ (1 + draw(255)));
-const withData = ({ number, previousHash, dataHash, metadata }: BlockView, data: readonly Uint8Array[]): BlockView =>
-  BlockView.fromParts({ number, previousHash, dataHash, data, metadata });
+export const withData = (
+  { number, previousHash, dataHash, metadata }: BlockView,
+  data: readonly Uint8Array[],
+): BlockView => BlockView.fromParts({ number, previousHash, dataHash, data, metadata });
 
 /** What a forger without the orderers' keys can do: numbers, data hashes and links fit again. */
-function recomputed(blocks: readonly BlockView[]): BlockView[] {
+export function recomputed(blocks: readonly BlockView[]): BlockView[] {
   let previousHash: Uint8Array = new Uint8Array(0);
   return blocks.map(({ data, metadata }, number) => {
     const dataHash = data.reduce((hash, one) => hash.update(one), createHash('sha256')).digest();

@@ -6,7 +6,7 @@ import { holdsDefinitions } from '#fabric/verification/accessedKeys.ts';
 import { openStore } from '#store/openStore.ts';
 import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { answersOf, importInto, ledgerOf, writeLedger } from '#test/kit/verification/ledgers.ts';
-import { CHANGES, tamper } from '#test/kit/verification/tamper.ts';
+import { CHANGES, recomputed, tamper, withData } from '#test/kit/verification/tamper.ts';
 import { readVerification } from '#trace/checkpoints/verificationMarks.ts';
 
 async function verified(ledger: Parameters<typeof writeLedger>[1]) {
@@ -75,6 +75,25 @@ describe('ledgers that Go peers have written', () => {
   );
 });
 
+async function withChangedGenesis(from: string, to: string) {
+  const blocks = (await ledgerOf('policies/blocks.gz')).slice(0, 24);
+  const envelope = Buffer.from(blocks[0]!.data[0]!);
+  envelope.write(to, envelope.indexOf(from));
+  return verified(recomputed(blocks.with(0, withData(blocks[0]!, [envelope]))));
+}
+
+describe('a changed block 0 with recomputed hashes', () => {
+  it('is named where the signature of block 1 fails', async () => {
+    const { told } = await withChangedGenesis('Endorsement', 'endorsement');
+    expect(told('no')[0]).toMatch(/Block 1 is not signed.*may also lie in block 0,/);
+  });
+
+  it('is named by a later block if FTL cannot use its configuration', async () => {
+    const { told } = await withChangedGenesis('HashingAlgorithm', 'hashingAlgorithm');
+    expect(told('no')[0]).toMatch(/Block 16 is not signed.*may also lie in blocks 0 to 15,/);
+  });
+});
+
 describe('a random change of a recorded ledger', async () => {
   const vectors = [
     'fabric-v2.5.9/blocks',
@@ -97,8 +116,11 @@ describe('a random change of a recorded ledger', async () => {
       const { verdict, coverage, policies, faults, told } = await verified(bytes);
       const answer = verdict === 'no' ? 'no' : coverage === 'yes' && policies === 'yes' ? 'yes' : 'unknown';
       const named = Math.min(...faults.map(({ first }) => first));
-      // Block 0 has no signature, so a change of it with a new hash shows where block 1 follows it.
-      if (answer === 'yes' || (answer === 'no' && named !== block && !(block === 0 && named === 1))) {
+      // Block 0 has no signature, so a change of it with a new hash shows only in a later block, which must point back to it.
+      const pointsBack = faults.some(
+        ({ first, fault }) => first === named && (fault.kind === 'link' ? first - 1 : fault.uncheckedFrom) === 0,
+      );
+      if (answer === 'yes' || (answer === 'no' && named !== block && !(block === 0 && pointsBack))) {
         wrong.push(`${run}: ${change} in block ${block}: ${answer} ${told('no')[0]}`);
       }
       const why =
