@@ -110,3 +110,5 @@ export function formatTime(us: number, digits = 6): string {
   );
   return digits === 6 ? text : `${text.slice(0, digits === 0 ? 19 : 20 + digits)}Z`;
 }
+
+export const dayOf = (timestamp: string): string => timestamp.slice(0, 10);

@@ -1,6 +1,6 @@
 import { causeChain } from '#base/causeChain.ts';
 import { noRoomReason } from '#base/noRoom.ts';
-import { sqliteCodeOf } from '#store/sqlite/database/database.ts';
+import { sqliteCodeOf } from '#base/sqliteCode.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 

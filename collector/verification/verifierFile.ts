@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { sleep } from '#base/clock.ts';
-import { Database, sqliteCodeOf, TEMPORARY } from '#store/sqlite/database/database.ts';
+import { sqliteCodeOf } from '#base/sqliteCode.ts';
+import { Database, TEMPORARY } from '#store/sqlite/database/database.ts';
 
 /** The file is a cache. A release with other tables or rules raises this number, and verifies the blocks again. */
 const VERSION = 2;

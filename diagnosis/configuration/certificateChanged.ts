@@ -1,11 +1,12 @@
 import { compareText } from '#base/compareText.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
+import { dayOf } from '#base/timestamps.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { Severity } from '#trace/findings/rule.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { dayOf, type NetworkFinding, networkFinding, ownerValue } from './networkFinding.ts';
+import { type NetworkFinding, networkFinding, ownerValue } from './networkFinding.ts';
 import { RENEWAL_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('certificateChanged', {

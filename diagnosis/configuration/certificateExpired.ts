@@ -1,6 +1,7 @@
+import { dayOf } from '#base/timestamps.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { dayOf, type NetworkFinding, networkFinding, ownerValue } from './networkFinding.ts';
+import { type NetworkFinding, networkFinding, ownerValue } from './networkFinding.ts';
 
 const TEXTS = defineTexts('certificateExpired', {
   inUse: [

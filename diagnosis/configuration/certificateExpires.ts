@@ -1,8 +1,9 @@
 import { DAY_MS } from '#base/timeUnits.ts';
+import { dayOf } from '#base/timestamps.ts';
 import type { ProbedNode } from '#trace/record/probe.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { NOTICE_DAYS } from './kinds.ts';
-import { dayOf, type NetworkFinding, networkFinding } from './networkFinding.ts';
+import { type NetworkFinding, networkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('certificateExpires', {
   expires: ['{node} presents a TLS certificate that expires on {day}.', '{node} 出示的 TLS 证书将于 {day} 过期。'],

@@ -1,6 +1,7 @@
+import { dayOf } from '#base/timestamps.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { dayOf, type NetworkFinding, networkFinding } from './networkFinding.ts';
+import { type NetworkFinding, networkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('certificateReported', {
   own: ['{node} reported on {day}: “{message}”.', '{node} 于 {day} 报告：“{message}”。'],

@@ -53,8 +53,6 @@ export const networkFinding = (
   search: details.search ?? null,
 });
 
-export const dayOf = (iso: string) => iso.slice(0, 10);
-
 export const ownerValue = (role: string, id: string) =>
   role === 'peer' || role === 'orderer' ? { node: id } : { client: id };
 

@@ -1,4 +1,5 @@
 import { compareText } from '#base/compareText.ts';
+import { dayOf } from '#base/timestamps.ts';
 import { distinct, enumerate } from '#trace/findings/wording.ts';
 import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
@@ -6,7 +7,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { roleOf } from '#trace/topology/principals.ts';
 import { detailsIn } from '../signals/readMessage.ts';
-import { type ChannelEvidence, type ChannelFinding, dayOf } from './networkFinding.ts';
+import { type ChannelEvidence, type ChannelFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('updateRefused', {
   refused: [

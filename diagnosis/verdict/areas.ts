@@ -1,10 +1,10 @@
+import { dayOf } from '#base/timestamps.ts';
 import { SETTLING_MS } from '../signals/durations.ts';
 import { isInconclusive } from '../incidents/blindness.ts';
 import type { Incident } from '../basics/incident.ts';
 import { AREAS, type Area } from '../basics/kinds.ts';
 import { stageOf, stopsChannel } from '../configuration/expiry/expiry.ts';
 import { expiryFact, expiryImpact, expiryRemedy } from '../configuration/expiry/expiryWords.ts';
-import { dayOf } from '../configuration/networkFinding.ts';
 import { currentCertificates } from '#trace/topology/certificates.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { paragraph } from '#trace/texts/templates.ts';

@@ -1,8 +1,8 @@
 import { excerptOf } from '#base/excerpt.ts';
+import { dayOf } from '#base/timestamps.ts';
 import { holdsDespiteLag, isBlindSpot, isInconclusive } from '../incidents/blindness.ts';
 import type { Incident } from '../basics/incident.ts';
 import { causeIdOf } from '../basics/subject.ts';
-import { dayOf } from '../configuration/networkFinding.ts';
 import { STOPPING_MS } from '../signals/durations.ts';
 import { nodeList } from '../signals/seen.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';

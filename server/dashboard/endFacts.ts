@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
-import { dayOf } from '#diagnosis/configuration/networkFinding.ts';
+import { dayOf } from '#base/timestamps.ts';
 import { readHeartbeats } from '#trace/checkpoints/heartbeats.ts';
 import { heartbeatsOf } from '#trace/reader.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -12,8 +12,8 @@ const TEXTS = defineTexts('endFacts', {
     'FTL 拥有的最后一个区块早于本期，可能还有更晚的区块：{ends}。',
   ],
   noneSeen: [
-    'This account sees no transaction from this period or later, so FTL’s blocks may end before it: {ends}.',
-    '此账户看不到本期或之后的任何交易，因此 FTL 拥有的区块可能在本期之前就已结束：{ends}。',
+    'In FTL’s blocks, this account sees no transaction from this period or later, so they may end before it: {ends}.',
+    '在 FTL 拥有的区块中，此账户看不到本期或之后的任何交易，因此这些区块可能在本期之前就已结束：{ends}。',
   ],
   within: [
     'A copy cannot show whether blocks follow its last block: {ends}.',

@@ -1,5 +1,6 @@
 import { excerptOf } from '#base/excerpt.ts';
-import { dayOf, type NetworkFinding, networkFinding } from '#diagnosis/configuration/networkFinding.ts';
+import { dayOf } from '#base/timestamps.ts';
+import { type NetworkFinding, networkFinding } from '#diagnosis/configuration/networkFinding.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';

@@ -1,10 +1,11 @@
 import { rmSync, statSync } from 'node:fs';
 import type { SQLInputValue } from 'node:sqlite';
 import { dirname } from 'node:path';
+import { sqliteCodeOf } from '#base/sqliteCode.ts';
 import { tryOr } from '#base/tryOr.ts';
 import { add } from '#ledger/tables/decimal.ts';
 import { indexError, StoreError } from '../../errors.ts';
-import { asStoreError, Database, type Row, sqliteCodeOf, TEMPORARY } from '../../sqlite/database/database.ts';
+import { asStoreError, Database, type Row, TEMPORARY } from '../../sqlite/database/database.ts';
 import { temporaryFolderOfSqlite } from '../../sqlite/database/fileFormat.ts';
 import { ATTEMPTS_SUFFIX } from '../attempts.ts';
 import { beginLongStep, isBrief } from '../briefSteps.ts';

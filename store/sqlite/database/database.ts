@@ -8,6 +8,7 @@ import { textOfError } from '#base/errorText.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { DatabaseSync } from '#base/sqlite.ts';
+import { sqliteCodeOf } from '#base/sqliteCode.ts';
 import { StoreError, type StoreErrorCode } from '../../errors.ts';
 import { copyInto } from './temporaryCopy.ts';
 
@@ -380,12 +381,6 @@ function makeFolderOf(path: string): void {
       new StoreError('cannot_open', `The folder of ${path} cannot be created.`, { cause: error })
     );
   }
-}
-
-/** SQLite's primary result code; 0 for any other error. */
-export function sqliteCodeOf(error: unknown): number {
-  const { errcode } = (error ?? {}) as { errcode?: unknown };
-  return typeof errcode === 'number' ? errcode & 0xff : 0;
 }
 
 /** `SQLITE_READONLY` and `SQLITE_CANTOPEN`. The code depends on whether the medium or the folder's mode prevents the write. */
