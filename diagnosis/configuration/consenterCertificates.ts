@@ -4,7 +4,7 @@ import { enumerate } from '#trace/findings/wording.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type ChannelEvidence, type ChannelFinding } from './networkFinding.ts';
+import type { ChannelEvidence, ChannelFinding } from './networkFinding.ts';
 import { NOTICE_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('consenterCertificate', {

@@ -7,7 +7,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { roleOf } from '#trace/topology/principals.ts';
 import { detailsIn } from '../signals/readMessage.ts';
-import { type ChannelEvidence, type ChannelFinding } from './networkFinding.ts';
+import type { ChannelEvidence, ChannelFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('updateRefused', {
   refused: [

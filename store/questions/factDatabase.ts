@@ -2,6 +2,7 @@ import type { SQLOutputValue } from 'node:sqlite';
 import { compareText } from '#base/compareText.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import { DatabaseSync } from '#base/sqlite.ts';
+import { sqliteCodeOf } from '#base/sqliteCode.ts';
 import type { Group } from '#ledger/questions/question.ts';
 import {
   CALCULATIONS,
@@ -235,7 +236,7 @@ export class FactDatabase {
     try {
       return this.apart(work);
     } catch (error) {
-      throw (error as { errcode?: number }).errcode === SQLITE_FULL ? tooLarge() : error;
+      throw sqliteCodeOf(error) === SQLITE_FULL ? tooLarge() : error;
     }
   }
 }
