@@ -3,11 +3,12 @@ import { Question, TableName } from '#ledger/questions/question.ts';
 import { answerCaveats } from '#ledger/questions/questionText.ts';
 import { questionPath } from '#trace/pagePaths.ts';
 import { english } from '#trace/texts/render.ts';
+import { noTablesText } from '../contents/whyNoTables.ts';
 import { listColumns, listTables, queryTables, suggestJoins } from '../questions/routes.ts';
 import { TableListQuery } from '../questions/schemas.ts';
 import { MAX_ITEMS, omit, paging, tool } from './tool.ts';
 
-const NO_TABLES = 'FTL knows no such tables. They need the contents of a chaincode, which --contents NAME collects.';
+const CONTENTS_ADVICE = 'FTL collects them with --contents NAME.';
 
 const OFFSET = { offset: z.int().min(0).default(0).describe('`nextOffset` of the previous page') };
 
@@ -24,8 +25,9 @@ export const TABLE_TOOLS = {
     'Which tables can query_tables ask? Each kind of record of a chaincode, its versions, each event and each function is a table.',
     { ...TableListQuery.shape, ...OFFSET },
     async ({ offset, ...only }, ask) => {
-      const { items } = await ask(listTables, only);
-      return { ...(items.length === 0 && { message: NO_TABLES }), ...pageOf(items, offset), link: questionPath() };
+      const { items, whyEmpty } = await ask(listTables, only);
+      const message = noTablesText(whyEmpty, CONTENTS_ADVICE);
+      return { ...(items.length === 0 && { message }), ...pageOf(items, offset), link: questionPath() };
     },
   ),
   describe_table: tool(

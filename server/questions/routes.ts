@@ -4,6 +4,7 @@ import { type Question, TableName } from '#ledger/questions/question.ts';
 import { questionText, rowText } from '#ledger/questions/questionText.ts';
 import { MAX_EXPORTED_ROWS } from '#store/questions/limits.ts';
 import { messageOf } from '#trace/texts/render.ts';
+import { WhyNoTables, whyNoTables } from '../contents/whyNoTables.ts';
 import { sendParts } from '../http/sendExport.ts';
 import { jsonOperation, rawOperation } from '../http/operation.ts';
 import { sendExport } from '../http/sendExport.ts';
@@ -41,12 +42,13 @@ export const listTables = jsonOperation({
   }),
   answer: {
     name: 'TableList',
-    schema: TableList,
+    schema: TableList.extend({ whyEmpty: WhyNoTables }),
     description: 'The tables by channel and chaincode',
     example: { items: [{ table: TABLE, count: 41, lists: [], omissions: [] }] },
   },
   async handle({ query, principal }, context: QuestionContext) {
-    return { body: { items: await listedTables(context, principal, query, query.fields === 'true') } };
+    const items = await listedTables(context, principal, query, query.fields === 'true');
+    return { body: { items, ...(items.length === 0 && { whyEmpty: await whyNoTables(context, query) }) } };
   },
 });
 

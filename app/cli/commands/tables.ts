@@ -1,6 +1,7 @@
 import { Command, Option } from 'commander';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import { TABLE_TYPES, type TableName } from '#ledger/questions/question.ts';
+import { noTablesText } from '#server/contents/whyNoTables.ts';
 import { listColumns, listTables, suggestJoins } from '#server/questions/routes.ts';
 import { checkFlags } from '../api/checkFlags.ts';
 import { channelWithContents, contentsAdvice } from '../api/storedContents.ts';
@@ -61,7 +62,8 @@ export function tablesCommand(): Command {
         if (chaincode !== undefined) {
           await channelWithContents(context, { channel, chaincode });
         }
-        const items = (await ask(listTables, only)).items.filter(({ table }) => table.of === (of ?? table.of));
+        const { items: all, whyEmpty } = await ask(listTables, only);
+        const items = all.filter(({ table }) => table.of === (of ?? table.of));
         if (chaincode === undefined || name === undefined) {
           if (sqlite !== undefined) {
             await saveTables(context, { channel, chaincode }, sqlite);
@@ -70,9 +72,7 @@ export function tablesCommand(): Command {
             await printParts(json ? items.map((one) => `${terminalJson(one)}\n`) : [drawTables(items)]);
           }
           process.stderr.write(
-            items.length === 0
-              ? `FTL knows no such tables. They need arguments and values. ${contentsAdvice()}\n`
-              : tableWarnings(items),
+            items.length === 0 ? `${noTablesText(whyEmpty, contentsAdvice())}\n` : tableWarnings(items),
           );
           return;
         }
