@@ -18,7 +18,7 @@ export const OPERATIONS: ReadonlyMap<unknown, Operation> = new Map([
 ]);
 
 /** Some chaincodes take data in place of a function's name, and data must not be recorded. */
-const FUNCTION_NAME = /^[\p{L}\p{N}_$.:/-]{1,128}$/u;
+const FUNCTION_NAME = /^[\p{ID_Continue}$.:/-]{1,128}$/u;
 const UTF8 = new TextDecoder();
 
 /**

@@ -11,6 +11,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { ConfigView } from '#fabric/protos/configView.ts';
 import { APPROVE_FUNCTION, definitionArguments } from '#fabric/protos/definitionArguments.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
+import { isPrintableAscii } from '#fabric/protos/functionName.ts';
 import { definitionsOf, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import { type CertificateView, IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { CONTENTS_POINT, contentsRecord } from '#trace/contents/contentsRecord.ts';
@@ -42,6 +43,9 @@ const MAX_CONFIGS = 64;
 const NO_TIME = '1970-01-01T00:00:00.000000Z';
 /** Part of a record's ID, so that a store of an earlier release gains the field `encoded` when it reads a block again. */
 const ENCODED = 'encoded';
+/** The same for a function whose name is not ASCII. Earlier releases took that name for the first argument. */
+const namingOf = ({ function: name }: Partial<FtlFields>): string =>
+  name === undefined || isPrintableAscii(name) ? '' : '\0named';
 /** The same for the fields `write_details`, `key_limit` and `chaincode_version`. */
 const detailOf = ({
   write_details: details,
@@ -160,7 +164,7 @@ class Writer {
       const added = (contents.status ?? contents.message ?? contents.isInit) === undefined ? '' : '\0response';
       records.push({
         // The ID depends on the masks, so that changed masks give a new record, which replaces the earlier one.
-        id: this.#idOf(CONTENTS_POINT, `${txIndex}\0${settings.fingerprint}${added}`),
+        id: this.#idOf(CONTENTS_POINT, `${txIndex}\0${settings.fingerprint}${added}${namingOf(fields)}`),
         record: contentsRecord({ ...place, chaincode, msp: sender?.msp, time: time ?? this.#time, ...contents }),
       });
     }
@@ -222,7 +226,7 @@ class Writer {
     const traceId = traceIdOf(this.#channel, fields.tx_id);
     return {
       // The block hash covers all data except the validation code, which the peer adds.
-      id: this.#idOf('block.tx', `${fields.tx_index}\0${fields.code ?? ''}${detailOf(fields)}`),
+      id: this.#idOf('block.tx', `${fields.tx_index}\0${fields.code ?? ''}${detailOf(fields)}${namingOf(fields)}`),
       record: { '@timestamp': time ?? this.#time, 'ecs.version': ECS_VERSION, 'trace.id': traceId, ftl },
     };
   }

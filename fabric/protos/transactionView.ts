@@ -1,3 +1,4 @@
+import { functionNameOf } from './functionName.ts';
 import { readInvocation } from './invocation.ts';
 import { ProtoError } from './protoError.ts';
 import { ReadWriteSetView } from './readWriteSetView.ts';
@@ -28,9 +29,6 @@ export interface InvocationView {
 
 export type EndorsementView = EndorsementMessage;
 export type ResponseView = ResponseMessage;
-
-const PRINTABLE = /^[\x20-\x7e]+$/;
-const MAX_FUNCTION = 256;
 
 /** A `protos.Transaction`, the payload of an ENDORSER_TRANSACTION envelope. */
 export class TransactionView {
@@ -88,14 +86,9 @@ export class TransactionActionView {
     return this.#invocation;
   }
 
-  /** The first argument if it looks like a name (printable ASCII, at most 256 characters), or else null. */
+  /** The first argument if it looks like a name, or else null. */
   get functionName(): string | null {
-    const first = this.invocation.args[0];
-    if (first === undefined || first.length === 0 || first.length > MAX_FUNCTION) {
-      return null;
-    }
-    const text = Buffer.from(first.buffer, first.byteOffset, first.byteLength).toString('latin1');
-    return PRINTABLE.test(text) ? text : null;
+    return functionNameOf(this.invocation.args);
   }
 
   /** The bytes that each endorser signed together with its identity. */

@@ -1,13 +1,8 @@
+import { functionNameOf } from '#fabric/protos/functionName.ts';
 import type { ChaincodeInputMessage } from '#fabric/protos/proposalMessages.ts';
-import { textIn } from '#fabric/protos/text.ts';
 
-const isPrintable = (octet: number): boolean => octet >= 0x20 && octet <= 0x7e;
-const MAX_FUNCTION = 256;
-
-/** The function's name for traces: the first argument if it looks like a name (printable ASCII, at most 256 characters). */
-export function namedFunction({ args: [first] }: ChaincodeInputMessage): { readonly function?: string } {
-  if (first === undefined || first.length === 0 || first.length > MAX_FUNCTION) {
-    return {};
-  }
-  return first.every(isPrintable) ? { function: textIn(first, 0, first.length, 'function') } : {};
+/** The function's name for traces: the first argument if it looks like a name. */
+export function namedFunction({ args }: ChaincodeInputMessage): { readonly function?: string } {
+  const name = functionNameOf(args);
+  return name === null ? {} : { function: name };
 }

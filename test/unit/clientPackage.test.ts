@@ -102,6 +102,12 @@ it('does not record data that stands in place of a function', async () => {
   expect(spans()[0]!.attributes).not.toHaveProperty(['fabric.chaincode.function']);
 });
 
+it.each(['登记', 'पंजीकरण', 'set_owner'])('records the function %s', async (name) => {
+  const { contract, spans } = await application();
+  await expect(contract.evaluateTransaction(name)).rejects.toThrow('no peers');
+  expect(spans()[0]!.attributes).toHaveProperty(['fabric.chaincode.function'], name);
+});
+
 it.each(['onStart', 'onEnd'] as const)('completes a call although the SDK throws in %s', async (hook) => {
   const { contract, processor } = await application();
   vi.spyOn(processor, hook).mockImplementation(() => {
