@@ -2,6 +2,7 @@ import { flatten } from '#trace/contents/flatten.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { hiddenParts } from '../lineage/parsedValue.ts';
 import type { OmissionKind } from '../tables/omission.ts';
+import { isWrittenAmount } from './writtenAmounts.ts';
 
 const MAX_FIELDS = 16;
 const MAX_IDENTIFIERS = 32;
@@ -84,7 +85,8 @@ export class FieldReader {
       const name = path || 'value';
       const date = dateOf(text, number !== undefined);
       const type = typeOf(text, number, date);
-      const isIdentifier = type === 'text' ? text.length >= 3 : type === 'number' && LONG_SERIAL.test(text);
+      const isIdentifier =
+        type === 'text' ? text.length >= 3 && !isWrittenAmount(text) : type === 'number' && LONG_SERIAL.test(text);
       if (isIdentifier && text.length <= 200 && identifiers.length < MAX_IDENTIFIERS) {
         identifiers.push([name, text]);
       }

@@ -7,7 +7,7 @@ import type { Database } from '../sqlite/database/database.ts';
 // `version` has their values. books/book.ts explains books, accounts and holders.
 
 /** Part of an index's file name. Raise it whenever the tables or the rules of `ledger/assets/`, `ledger/cases/`, `ledger/habits/` or `ledger/lineage/` change, so that indexes are built again. */
-export const INDEX_VERSION = 12;
+export const INDEX_VERSION = 13;
 
 /** A step of any job handles at most this many transactions, and about this many bytes of them. A block is never split. */
 export const TRANSACTIONS_PER_STEP = 4000;
