@@ -61,3 +61,67 @@ test.each([
 ])('loads a rule with the search %s, which earlier versions accepted', (search) => {
   expect(read(RULE.replace('state:failed', search)).map(ruleOfFile)).toMatchObject([{ search }]);
 });
+
+const withCondition = (value: string, is = 'equals') => `- name: a
+  severity: info
+  question:
+    from: { chaincode: basic, of: records, name: loan }
+    where: [{ any: [{ column: branch, is: ${is}, value: ${value} }] }]
+`;
+
+test.each([
+  ['00417', '417'],
+  ['1e3', '1000'],
+  ['0x10', '16'],
+  ['0o17', '15'],
+  ['+4930123', '4930123'],
+  ['007.50', '7.5'],
+  ['12.500000000000000001', '12.5'],
+  ['9007199254740993', '9007199254740992'],
+  ['True', 'true'],
+])('asks for quotes around %s, which YAML reads as %s', (written, changed) => {
+  expect(() => read(withCondition(written))).toThrow(
+    `line 5: value: YAML reads ${written} as ${changed}. Put it in quotes`,
+  );
+  expect(read(withCondition(`"${written}"`))[0]?.question?.where).toMatchObject([{ any: [{ value: written }] }]);
+});
+
+test.each(['417', '-0.5', '12.50', '0.0000001', 'true'])('accepts the value %s without quotes', (written) => {
+  expect(read(withCondition(written))[0]?.question?.where).toMatchObject([{ any: [{ value: JSON.parse(written) }] }]);
+});
+
+test('asks for quotes around trailing zeros if the spelling is compared', () => {
+  expect(() => read(withCondition('1.10', 'startsWith'))).toThrow('YAML reads 1.10 as 1.1');
+});
+
+test('asks for quotes around a value that an alias names', () => {
+  expect(() => read(`harbour: &harbour 00417\nrules:\n${withCondition('*harbour')}`)).toThrow('line 1: value');
+});
+
+test('asks for quotes around a threshold only if YAML rounds it', () => {
+  expect(() => read(withThreshold('sum: v, moreThan: 1.000000000000000001'))).toThrow('Put it in quotes');
+  expect(read(withThreshold('sum: v, moreThan: 1e6'))).toMatchObject([{ threshold: { moreThan: 1_000_000 } }]);
+});
+
+const withStart = (from: string) => RULE.replace(' }', `, from: ${from} }`);
+
+test.each([
+  ['2025/01/06', '2025-01-06T00:00:00.000Z'],
+  ['2025年1月6日', '2025-01-06T00:00:00.000Z'],
+  ['20250106', '2025-01-06T00:00:00.000Z'],
+  ['6 Jan 2025', '2025-01-06T00:00:00.000Z'],
+  ['13/01/2025', '2025-01-13T00:00:00.000Z'],
+  ['2025-01-06 08:30', '2025-01-06T08:30:00.000Z'],
+  ['2025-01-06T08:30:00.123456+08:00', '2025-01-06T00:30:00.123Z'],
+])('reads %s as the start of a rule', (written, from) => {
+  expect(read(withStart(written)).map(ruleOfFile)).toMatchObject([{ from }]);
+});
+
+test.each(['06/01/2025', '2025-02-30', '2025', 'yesterday', '[]'])(
+  'shows the form of a start in place of %s',
+  (from) => {
+    expect(() => read(withStart(from))).toThrow(
+      'rule 1: from: must be an unambiguous date or time, such as 2027-01-31',
+    );
+  },
+);

@@ -1,9 +1,9 @@
-import { parse } from 'yaml';
 import { ConfigError } from '#app/config/loadOptions.ts';
 import { readText } from '#base/readText.ts';
 import { parseInput } from '#server/http/parseInput.ts';
 import { checkRule } from '#server/rules/ruleSearch.ts';
 import { FileRule } from '#server/rules/fileRules.ts';
+import { parseRuleYaml } from './ruleYaml.ts';
 
 /**
  * Reads the list of rules in the file of `--rules`, optionally under the key `rules`.
@@ -14,7 +14,7 @@ export function readRuleFile(path: string): FileRule[] {
     new ConfigError(`--rules: ${path}: ${problem}`, { cause, file: path });
   let content: unknown;
   try {
-    content = parse(readText(path)) ?? [];
+    content = parseRuleYaml(readText(path)) ?? [];
   } catch (error) {
     throw fail((error as Error).message, error);
   }

@@ -5,12 +5,31 @@ import { z } from 'zod';
 import type { TraceStore } from '#store/traceStore.ts';
 import { ALERT_OUTBOX_PREFIX } from '#trace/checkpoints/alertMarks.ts';
 import { EVERYTHING } from '#trace/rules/rule.ts';
+import { dateOf } from '#trace/search/comparedDates.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { issueMessage } from '../http/issueTexts.ts';
 import { type Journal, type Projection, SERVER } from '../journal/journal.ts';
 import { type OwnRule, OwnRuleDefinition, selectionOf } from './ruleDefinition.ts';
 import { checkRule } from './ruleSearch.ts';
 
+const TEXTS = defineTexts('fileRules', {
+  start: [
+    'must be an unambiguous date or time, such as 2027-01-31 or 2027-01-31T08:00+01:00',
+    '必须是无歧义的日期或时间，例如 2027-01-31 或 2027-01-31T08:00+08:00',
+  ],
+});
+
+const NOT_A_START = issueMessage(TEXTS.start());
+
+/** Takes the dates that the conditions of questions take, and gives ISO 8601. */
+const Start = z
+  .string(NOT_A_START)
+  .transform((text) => dateOf(text))
+  .pipe(z.number(NOT_A_START))
+  .transform((ms) => new Date(ms).toISOString());
+
 export const FileRule = OwnRuleDefinition.extend({
-  from: z.iso.datetime({ offset: true }).or(z.iso.date()).optional(),
+  from: Start.optional(),
 });
 export type FileRule = z.infer<typeof FileRule>;
 
