@@ -107,6 +107,7 @@ import { addToken, listTokens, revokeToken } from './access/routes/tokens.ts';
 import { exportTracesAsCsv, exportTracesAsNdjson } from './traces/exportRoutes.ts';
 import { getTrace, listRecords, listSpans, searchTraces } from './traces/routes.ts';
 import { listSavedQuestions, removeSavedQuestion, saveQuestion } from './savedQuestions/routes.ts';
+import { listSavedTables, saveTables } from './savedTables/routes.ts';
 import { exportTables, exportQuery, listColumns, listTables, queryTables, suggestJoins } from './questions/routes.ts';
 import { preflight, preflightRelease } from './preflight/routes.ts';
 
@@ -218,6 +219,8 @@ export const TYPED_OPERATIONS = [
   listSavedQuestions,
   saveQuestion,
   removeSavedQuestion,
+  listSavedTables,
+  saveTables,
   listRules,
   previewRule,
   addRule,

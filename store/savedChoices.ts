@@ -1,15 +1,17 @@
 import { z } from 'zod';
 import { getOrMake } from '#base/getOrMake.ts';
 import { NOTHING_SAVED, type SavedChoices, SavedLineageFields, SavedMapping } from '#ledger/assets/savedMapping.ts';
+import { TableDefinition } from '#ledger/questions/savedTable.ts';
+import { selectorId } from '#ledger/tables/selector.ts';
 import { EVERYTHING } from '#trace/rules/rule.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import type { JournalEntry } from './journal.ts';
 import { JournalEntries, type JournalReader } from './journalEntries.ts';
 
-// Reads what users have saved about a chaincode, called choices: its asset mappings, and the fields that lineage follows. Each change is an
-// entry of the journal, and the current choices result from applying these entries in order.
+// Reads what users have saved about a chaincode, called choices: its asset mappings, the fields that lineage follows, and its tables. Each
+// change is an entry of the journal, and the current choices result from applying these entries in order.
 
-/** The kind of the journal entries that change the mappings or the fields of lineage of a chaincode. */
+/** The kind of the journal entries that change the choices of a chaincode. */
 export const CHOICES_CHANGED = 'choices.changed';
 
 const Names = z.array(z.string()).nullable();
@@ -26,6 +28,8 @@ const ChoiceChange = z.object({
   mapping: SavedMapping.omit({ saved: true }).optional(),
   /** Null removes the choice. */
   lineage: SavedLineageFields.shape.fields.nullable().optional(),
+  removesTables: z.array(TableDefinition.pick({ of: true, name: true })).optional(),
+  tables: z.array(TableDefinition).optional(),
 });
 export type ChoiceChange = Omit<z.infer<typeof ChoiceChange>, 'scope'>;
 
@@ -77,10 +81,21 @@ export async function choicesFor(store: JournalReader, viewer: Visibility, chann
   }
   const shared = await choicesSavedBy(store, EVERYTHING, channel);
   return (chaincode) => {
-    const [{ mappings, lineage }, others] = [own(chaincode), shared(chaincode)];
+    const [{ mappings, lineage, tables }, others] = [own(chaincode), shared(chaincode)];
     const kept = others.mappings.filter(({ name }) => !mappings.some((one) => one.name === name));
-    return { mappings: [...kept, ...mappings], lineage: lineage ?? others.lineage };
+    return {
+      mappings: [...kept, ...mappings],
+      lineage: lineage ?? others.lineage,
+      tables: withTables(others.tables, tables),
+    };
   };
+}
+
+/** A table takes the place of one with the same name or the same rows. */
+function withTables<Table extends TableDefinition>(earlier: readonly Table[], added: readonly Table[]): Table[] {
+  const replaces = (a: Table, b: Table) =>
+    a.of === b.of && (a.name === b.name || selectorId(a.select) === selectorId(b.select));
+  return [...earlier.filter((one) => !added.some((other) => replaces(other, one))), ...added];
 }
 
 function fold(entries: readonly JournalEntry[]): Map<string, SavedChoices> {
@@ -88,13 +103,26 @@ function fold(entries: readonly JournalEntry[]): Map<string, SavedChoices> {
   for (const { kind, content, at, by, verified } of entries) {
     const change = kind === CHOICES_CHANGED ? ChoiceChange.safeParse(content).data : undefined;
     if (change !== undefined) {
-      const { scope, channel, chaincode, removes, mapping, lineage: fields } = change;
+      const {
+        scope,
+        channel,
+        chaincode,
+        removes,
+        mapping,
+        lineage: fields,
+        removesTables = [],
+        tables: added = [],
+      } = change;
       const [label, saved] = [labelOf(scope, channel, chaincode), { at, by, verified }];
-      const { mappings, lineage } = all.get(label) ?? NOTHING_SAVED;
+      const { mappings, lineage, tables } = all.get(label) ?? NOTHING_SAVED;
       const kept = mappings.filter(({ name }) => name !== removes && name !== mapping?.name);
       all.set(label, {
         mappings: mapping === undefined ? kept : [...kept, { ...mapping, saved }],
         lineage: fields === undefined ? lineage : fields && { fields, saved },
+        tables: withTables(
+          tables.filter(({ of, name }) => !removesTables.some((one) => one.of === of && one.name === name)),
+          added.map((one) => ({ ...one, saved })),
+        ),
       });
     }
   }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { LineageFields } from '../lineage/lineageFields.ts';
+import type { SavedTable } from '../questions/savedTable.ts';
 import { Saved } from './answers.ts';
 import { MappingName, MappingRules } from './mapping.ts';
 
@@ -19,6 +20,7 @@ export interface SavedChoices {
   /** The latest comes last. */
   readonly mappings: readonly SavedMapping[];
   readonly lineage: SavedLineageFields | null;
+  readonly tables: readonly SavedTable[];
 }
 
-export const NOTHING_SAVED: SavedChoices = { mappings: [], lineage: null };
+export const NOTHING_SAVED: SavedChoices = { mappings: [], lineage: null, tables: [] };

@@ -1,5 +1,6 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { clustersOf } from '../tables/recordClusters.ts';
+import { freeName } from '../tables/recordKinds.ts';
 import { CONSUMED, hasTrait, TRAIT } from './linkTraits.ts';
 import type { Counts, Statistics, VariantStatistics } from './statistics.ts';
 import { MIN_CONSUMED, MIN_FILLED, MIN_FURTHER, MOST } from './thresholds.ts';
@@ -138,7 +139,7 @@ export class Field {
   }
 }
 
-/** Joins variants into kinds as the state table does. Returns the kind of each variant. */
+/** Joins variants into kinds by their shapes. Returns the kind of each variant. */
 export function kindsOf({ variants, fields, omitted }: Statistics, lacksTransactions = false): Kind[] {
   const composite = variants.filter(({ objectType }) => objectType !== null);
   const clusters = [
@@ -147,16 +148,9 @@ export function kindsOf({ variants, fields, omitted }: Statistics, lacksTransact
   ];
   const [byVariant, taken] = [new Map<object, Kind>(), new Set<string>()];
   for (const cluster of clusters) {
-    let { name } = cluster;
-    for (let number = 2; taken.has(name); number++) {
-      name = `${cluster.name}-${number}`;
-    }
+    const name = freeName(cluster.name, taken);
     taken.add(name);
-    const kind = new Kind(
-      name,
-      cluster.variants as readonly VariantStatistics[],
-      lacksTransactions || omitted.size > 0,
-    );
+    const kind = new Kind(name, cluster.variants, lacksTransactions || omitted.size > 0);
     cluster.variants.forEach((variant) => byVariant.set(variant, kind));
   }
   const kinds = variants.map((variant) => byVariant.get(variant)!);

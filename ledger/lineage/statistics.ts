@@ -1,8 +1,8 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { isObject } from '#base/json.ts';
 import { keptName } from '#trace/contents/places.ts';
-import type { Variant } from '../tables/recordClusters.ts';
 import { isKindWord, objectTypeOf, prefixOf } from '../tables/recordTraits.ts';
+import type { Variant } from '../tables/recordVariant.ts';
 
 /** Clients choose keys and fields, so the memory for them is limited. */
 const MAX_VARIANTS = 300;
@@ -15,7 +15,6 @@ export type Counts = Map<string, number>;
 
 /** The records that were created with the same kind of key and the same top-level fields, and what happened to them. */
 export interface VariantStatistics extends Variant {
-  readonly objectType: string | null;
   rewritten: number;
   deleted: number;
   /** The records that got the key of an earlier record. */

@@ -117,9 +117,16 @@ export function cellOf(plan: CellPlan, texts: readonly string[]): Cell {
   });
 }
 
-/** The cells of the parts of a composite key. */
-export const keyPartCells = (key: string): (readonly [column: string, cell: string])[] =>
-  keyParts(key)?.attributes.map((text, n) => [`key.${n + 1}`, keyCell(text)]) ?? [];
+const COMPOSER_TYPE = /^(?:Asset|Participant|Transaction):(.+)$/s;
+
+/** The cells of the parts of a composite key. Hyperledger Composer refers to a record by another spelling of its key, which gets a cell too. */
+export function keyPartCells(key: string): (readonly [column: string, cell: string])[] {
+  const parts = keyParts(key);
+  const cells = parts?.attributes.map((text, n): readonly [string, string] => [`key.${n + 1}`, keyCell(text)]) ?? [];
+  const type = cells.length === 1 ? COMPOSER_TYPE.exec(parts!.objectType)?.[1] : undefined;
+  const id = () => encodeURI(cells[0]![1].toWellFormed()).replaceAll('#', '%23');
+  return type === undefined ? cells : [...cells, ['key.reference', `resource:${type}#${id()}`]];
+}
 
 const NO_WRITER = { txId: '', block: 0, time: '', creator: null };
 
@@ -127,7 +134,7 @@ export const stateRowOf = (key: string, value: ContentValue): StateRow => new St
 
 /** The cells of a row, and what is unknown about them. */
 export class RowCells {
-  /** Without the column `key`, and without empty cells. */
+  /** Without the column `key`. */
   readonly cells = new Map<string, Cell>();
   readonly parts: readonly (readonly [prefix: string, row: StateRow])[];
   readonly #key: string;

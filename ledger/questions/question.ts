@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Selector } from '../tables/selector.ts';
 
 // The JSON form of a question, which the page, the API, `ftl query` and assistants share.
 
@@ -21,6 +22,9 @@ export const TableName = z.strictObject({
     .max(512)
     .describe('The kind of record, or the name of the event or function. For `invalidCalls`, it is `all`'),
   list: Name.describe('A field that holds a list. Each of its elements is then a row').optional(),
+  select: Selector.describe(
+    'Which rows the table has. `name` is then only a label. By default, FTL looks it up by `name`',
+  ).optional(),
 });
 export type TableName = z.infer<typeof TableName>;
 
@@ -133,6 +137,34 @@ export const isGrouped = ({ groupBy = [], totals = [] }: Question): boolean => g
 export const withoutMoment = ({ block: _block, time: _time, ...question }: Question): Question => question;
 
 export const tablesOf = ({ from, joins = [] }: Question): TableName[] => [from, ...joins.map(({ table }) => table)];
+
+/** The question with other tables. @param change gets the position that the table has in `tablesOf` */
+export function withTables(question: Question, change: (table: TableName, n: number) => TableName): Question {
+  const joins = question.joins?.map((join, n) => ({ ...join, table: change(join.table, n + 1) }));
+  return { ...question, from: change(question.from, 0), ...(joins && { joins }) };
+}
+
+/** The question with other names for the columns of its rows. The names of its totals stay. */
+export function mapColumns(question: Question, change: (column: Column) => Column): Question {
+  const { joins, computed, where, groupBy, totals, having, show, sort } = question;
+  const ofResult = (column: Column) => (totals?.some(({ as }) => as === column) ? column : change(column));
+  const inPart = <Part>(part: Part, rename = change): Part =>
+    JSON.parse(JSON.stringify(part), (key, value: Column) =>
+      key === 'column' || key === 'other' ? rename(value) : value,
+    );
+  const inJoin = ({ table, ...join }: Join): Join => ({
+    ...inPart(join),
+    table,
+    on: join.on.map(({ column, equals }) => ({ column: change(column), equals: change([join.as, equals])[1]! })),
+  });
+  return {
+    ...question,
+    ...inPart({ computed, where, groupBy, totals }),
+    ...inPart({ having, sort }, ofResult),
+    ...(joins && { joins: joins.map(inJoin) }),
+    ...(show && { show: show.map(change) }),
+  };
+}
 
 export const comparisonsIn = (conditions: Conditions = []): Comparison[] =>
   conditions.flatMap((one) => ('any' in one ? one.any : one));

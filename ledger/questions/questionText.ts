@@ -15,8 +15,10 @@ import {
   type Join,
   type Question,
   type TableName,
+  tablesOf,
   type Total,
 } from './question.ts';
+import { selectorText } from './selectorText.ts';
 import { typeOfValue } from './values.ts';
 
 // Puts questions, their tables and columns, and the caveats of their answers into words.
@@ -47,6 +49,7 @@ const FIXED_COLUMNS = new Map(
   Object.entries(
     defineTexts('questionColumn', {
       key: ['key', '键'],
+      'key.reference': ['key as a reference', '引用形式的键'],
       element: ['element', '元素'],
       'list.position': ['position in the list', '在列表中的位置'],
       'version.change': ['type of change', '变更类型'],
@@ -311,7 +314,7 @@ function wholeValuesText({ from: { of }, totals = [], groupBy = [], where = [] }
 
 const COUNTS_REPEATS: ReadonlySet<Total['total']> = new Set(['count', 'sum', 'average']);
 
-/** What one row is, before the rows are grouped. */
+/** What one row is, before the rows are grouped, and which rows the tables have. */
 export function rowText(question: Question): Text {
   const { of, name, list } = question.from;
   const whole = ROWS[of]({ name });
@@ -325,6 +328,7 @@ export function rowText(question: Question): Text {
     of === 'records' ? ROWS.deleted() : of === 'versions' ? ROWS.rewritten() : null,
     wholeValuesText(question),
     joins.length > 0 && question.totals?.some(({ total }) => COUNTS_REPEATS.has(total)) ? ROWS.repeated() : null,
+    ...new Map(tablesOf(question).map((one) => [JSON.stringify([one.name, one.select]), selectorText(one)])).values(),
   );
 }
 

@@ -5,6 +5,8 @@ import { mayHideFields } from '../tables/binaryValues.ts';
 import type { StateEntry } from '../tables/ledgerReader.ts';
 import type { Omission } from '../tables/omission.ts';
 import { RecordKinds } from '../tables/recordKinds.ts';
+import type { TableVariant } from '../tables/recordVariant.ts';
+import type { Selector } from '../tables/selector.ts';
 import { StateRow } from '../tables/stateRow.ts';
 import { partsOf, recordTerms } from './ownIds.ts';
 import { type Equality, equalityOf, mayContain, type Term } from './terms.ts';
@@ -38,6 +40,8 @@ export class Subject {
 /** The records of one kind that are connected with the subject in the same way. */
 export interface Match extends Equality {
   readonly kind: string;
+  /** Of that kind's table. */
+  readonly select: Selector | undefined;
   readonly own: Term;
   readonly other: Term;
   readonly values: ReadonlySet<string>;
@@ -46,7 +50,7 @@ export interface Match extends Equality {
 }
 
 interface Tally extends Equality {
-  readonly variant: string;
+  readonly variant: TableVariant;
   readonly own: Term;
   readonly other: Term;
   readonly values: Set<string>;
@@ -139,10 +143,10 @@ export class ChaincodeMatches {
   }
 
   #count(row: StateRow, pairs: readonly Pair[]): void {
-    const variant = this.#kinds.addVersion(row, true);
+    const { variant } = this.#kinds.addVersion(row, true);
     const isStranger = pairs.every(({ relation, mayBeChance }) => relation === 'shares' || mayBeChance);
     for (const pair of pairs) {
-      const id = JSON.stringify([variant, wayOf(pair), pair.relation === 'shares' && pair.own.text]);
+      const id = JSON.stringify([variant.number, wayOf(pair), pair.relation === 'shares' && pair.own.text]);
       if (this.#tallies.size >= MAX_TALLIES && !this.#tallies.has(id)) {
         this.#isFull = true;
         continue;
@@ -178,6 +182,7 @@ export class ChaincodeMatches {
     if (tallies.length > 0) {
       this.#sample.forEach((entry) => this.#kinds.addVersion(new StateRow(entry), true));
     }
+    const tables = tallies.length > 0 ? this.#kinds.tables() : [];
     const kindOf = ({ variant }: Tally) => this.#kinds.ofVariant(variant);
     return Array.from(
       Map.groupBy(tallies, (tally) => JSON.stringify([kindOf(tally), wayOf(tally)])).values(),
@@ -186,6 +191,7 @@ export class ChaincodeMatches {
         // An ID that other keys of the type have too does not name the subject.
         ...(this.#subject.commonParts.has(alike[0]!.own) && alike[0]!.relation === 'namedBy' && { relation: 'shares' }),
         kind: kindOf(alike[0]!),
+        select: tables.find(({ name }) => name === kindOf(alike[0]!))?.select,
         values: new Set(alike.flatMap(({ values }) => [...values])),
         keys: new Set(alike.flatMap(({ keys }) => [...keys])),
         rows: alike.flatMap(({ rows }) => rows),

@@ -163,7 +163,7 @@ function questionOf(
   matches: readonly Match[],
   block: number,
 ): Question | null {
-  const { kind } = matches[0]!;
+  const { kind, select } = matches[0]!;
   const { list } = matches[0]!.other;
   const hasNoColumn = matches.some(
     ({ other: { role, column } }) => (role === 'id' && column === 'key') || column.endsWith('.*'),
@@ -181,7 +181,7 @@ function questionOf(
     return null;
   }
   return {
-    from: { channel, chaincode, of: 'records', name: kind, ...(list !== undefined && { list }) },
+    from: { channel, chaincode, of: 'records', name: kind, ...(list !== undefined && { list }), select },
     ...(block !== Infinity && { block }),
     where: any.length === 1 ? any : [{ any }],
   };

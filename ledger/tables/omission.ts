@@ -61,6 +61,8 @@ export const OMISSION_KINDS = [
   'private_balances',
   /** Records have the same prefix as the keys of a joined table, and its joined columns, but FTL took them for another kind. */
   'other_kind',
+  /** FTL suggested the selector of a table, and has since found records of the same kind that it does not take. */
+  'unselected',
   /** The answer stopped at a limit. The count is that limit. */
   'limit',
 ] as const;

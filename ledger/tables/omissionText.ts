@@ -115,6 +115,10 @@ const TEXTS: Readonly<Record<OmissionKind, readonly [en: string, zh: string]>> =
     'Some records# have similar keys and the joined columns, but FTL put them in another table. Look for a match there too.',
     '部分记录#具有相似的键和用于关联的列，但 FTL 将其归入了另一张表。请也在那张表中查找匹配项。',
   ],
+  unselected: [
+    'Some records# look like those of the table, but its definition is older and leaves them out. Choose the table again from the list of tables.',
+    '部分记录#与该表的记录相似，但该表的定义较早，未包含这些记录。请从表列表中重新选择该表。',
+  ],
   limit: ['The answer stopped at a limit#. Narrow the selection.', '结果已达到上限#。请缩小选择范围。'],
 };
 

@@ -1,23 +1,24 @@
+import { hasOtherKeys, joinedByKeys, ownKeyWord } from './keyForms.ts';
 import { labelOf } from './recordTraits.ts';
-
-/** Records with simple keys that have the same prefix and the same top-level fields. */
-export interface Variant {
-  readonly prefix: string;
-  /** Null if the fields are unknown. */
-  readonly shape: readonly string[] | null;
-  /** The fields that have the same word in all these records. */
-  readonly constants: Map<string, string>;
-  readonly firstKey: string;
-  count: number;
-}
+import {
+  commonPrefix,
+  constantOf,
+  countOf,
+  isNamedByKey,
+  typeFieldOf,
+  type Variant,
+  type Variants,
+} from './recordVariant.ts';
 
 /** The variants of one kind. */
-export interface Cluster {
+export interface Cluster<Own extends Variant = Variant> {
   readonly name: string;
-  readonly variants: readonly Variant[];
+  readonly variants: readonly Own[];
+  /** The field that has the name of the kind in all its records. */
+  readonly tag?: string | undefined;
+  /** Whether only its fields tell it from other kinds, so that a client can make up any number of such kinds. */
+  readonly isOfShape?: boolean;
 }
-
-type Variants = readonly Variant[];
 
 /** Two shapes are alike if the smaller one has this share of its fields in the other. The rest are optional fields. */
 const MIN_OVERLAP = 0.7;
@@ -28,39 +29,71 @@ const MAX_PREFIXES = 8;
 /** This bounds the comparisons for chaincodes that use data as the names of fields. */
 const MAX_SHAPES = 64;
 
-export const countOf = (variants: readonly { readonly count: number }[]): number =>
-  variants.reduce((all, { count }) => all + count, 0);
-
-/** Divides variants into kinds: by their shapes, then by a field that names the kind, and then by the prefixes of their keys. */
-export function clustersOf(variants: Variants): Cluster[] {
+/**
+ * Divides records with simple keys into kinds: by their shapes, then by a field that names the kind, and then by the prefixes of their keys.
+ * Unlike shapes stay together if their keys look the same.
+ */
+export function clustersOf<Own extends Variant>(variants: readonly Own[]): Cluster<Own>[] {
   const alike = byShape(variants.filter(({ shape }) => shape !== null));
   const tag = tagOf(alike);
-  const groups = byTag(alike, tag).flatMap((group) => byPrefix(group, tag));
+  const groups = joinedByKeys(byTag(alike, tag).flatMap((group) => byPrefix(group, tag)));
+  const grouped = new Set(groups.flat());
   const rest: Variant[] = [];
-  for (const variant of variants.filter(({ shape }) => shape === null)) {
-    const fitting = groups.filter((group) => group.some(({ prefix }) => prefix === variant.prefix));
-    (fitting.length === 1 ? fitting[0]! : rest).push(variant);
+  const unclaimed: Variant[][] = [];
+  const others = variants.filter((one) => !grouped.has(one));
+  for (const [prefix, own] of Map.groupBy(others, (one) => one.prefix)) {
+    const fitting = groups.filter((group) => group.some((one) => one.prefix === prefix));
+    if (fitting.length === 0 && prefix !== '') {
+      unclaimed.push(own);
+    } else {
+      // Without a prefix, only unknown fields may be those of the one kind.
+      own.forEach((one) => (fitting.length === 1 && (prefix !== '' || !one.shape) ? fitting[0]! : rest).push(one));
+    }
   }
-  const clusters = groups.map((group) => ({ name: nameOf(group, tag, groups), variants: group }));
-  return rest.length === 0 ? clusters : [...clusters, { name: OTHER, variants: rest }];
+  const areLabels = unclaimed.length <= MAX_PREFIXES;
+  const all = areLabels ? [...groups, ...unclaimed] : groups;
+  rest.push(...(areLabels ? [] : unclaimed.flat()));
+  const byOwnPrefix = Map.groupBy(all, commonPrefix);
+  const clusters = all.map((group) => clusterOf(group, tag, byOwnPrefix.get(commonPrefix(group) ?? '') ?? []));
+  return (rest.length === 0 ? clusters : [...clusters, { name: OTHER, variants: rest }]) as unknown as Cluster<Own>[];
 }
 
 /** The kind of the records that fit no other. */
 export const OTHER = 'other';
 
-/** The largest shapes come first, so that a small shape joins one kind and cannot connect two. */
+/** The variants that may begin a kind: the most frequent ones, and the most frequent one with each prefix. */
+function foundersAmong(variants: Variants): Set<Variant> {
+  const byCount = variants.toSorted((a, b) => b.count - a.count);
+  const ofPrefixes = Array.from(Map.groupBy(byCount, ({ prefix }) => prefix).values(), ([first]) => first!);
+  return new Set([...byCount.slice(0, MAX_SHAPES), ...ofPrefixes]);
+}
+
+/**
+ * The largest shapes come first, so that a small shape joins one kind and cannot connect two. A rare shape that fits no kind is left out,
+ * if there are many.
+ */
 function byShape(variants: Variants): Variant[][] {
   const groups: { fields: Set<string>; size: number; prefixes: Set<string>; variants: Variant[] }[] = [];
-  for (const variant of variants.toSorted((a, b) => b.shape!.length - a.shape!.length || b.count - a.count)) {
+  const founders = foundersAmong(variants);
+  const inTurn = variants.toSorted(
+    (a, b) =>
+      Number(founders.has(b)) - Number(founders.has(a)) || b.shape!.length - a.shape!.length || b.count - a.count,
+  );
+  for (const variant of inTurn) {
     const [shape, { prefix }] = [variant.shape!, variant];
-    const fits = groups.map(({ fields, size, prefixes }) => {
+    const fits = groups.map(({ fields, size, prefixes, variants: own }) => {
       const shared = shape.filter((field) => fields.has(field)).length;
       const overlap = shape.length === 0 ? Number(size === 0) : shared / shape.length;
       const hasPrefix = prefix !== '' && prefixes.has(prefix);
-      return overlap >= (hasPrefix ? MIN_OVERLAP_WITH_PREFIX : MIN_OVERLAP) ? overlap + Number(hasPrefix) : 0;
+      const isAlike =
+        overlap >= MIN_OVERLAP || (hasPrefix && overlap >= MIN_OVERLAP_WITH_PREFIX && !hasOtherKeys(variant, own));
+      return isAlike ? overlap + Number(hasPrefix) : 0;
     });
     const best = Math.max(0, ...fits);
-    if (best === 0 && groups.length < MAX_SHAPES) {
+    if (best === 0 && !founders.has(variant)) {
+      continue;
+    }
+    if (best === 0) {
       groups.push({ fields: new Set(), size: shape.length, prefixes: new Set(), variants: [] });
     }
     const group = best === 0 ? groups.at(-1)! : groups[fits.indexOf(best)]!;
@@ -69,11 +102,6 @@ function byShape(variants: Variants): Variant[][] {
     group.variants.push(variant);
   }
   return groups.map((group) => group.variants);
-}
-
-function constantOf(variants: Variants, field: string | undefined): string | undefined {
-  const words = new Set(variants.filter(({ shape }) => shape).map(({ constants }) => constants.get(field ?? '')));
-  return words.size === 1 ? [...words][0] : undefined;
 }
 
 /**
@@ -105,9 +133,6 @@ function byTag(groups: readonly Variants[], tag: string | undefined): Variant[][
   return Array.from(Map.groupBy(tagged, ({ id }) => id).values(), (parts) => parts.flatMap(({ own }) => own));
 }
 
-const commonPrefix = (group: Variants): string | undefined =>
-  group.every(({ prefix }) => prefix === group[0]!.prefix) ? group[0]!.prefix : undefined;
-
 /** A prefix divides records that look alike if their fields differ too, or if it is a label that several keys share. */
 function byPrefix(group: Variant[], tag: string | undefined): Variant[][] {
   const parts = [...Map.groupBy(group, ({ prefix }) => prefix).values()];
@@ -130,16 +155,31 @@ function wordInKeys(group: Variants): string | undefined {
   return fields.flatMap((field) => constantOf(group, field) ?? []).find(isInKeys);
 }
 
-/** A field can look like a tag by chance, so a prefix that only this kind has comes first, unless the tag spells it out. */
-function nameOf(group: Variants, tag: string | undefined, groups: readonly Variants[]): string {
+/**
+ * A field can look like a tag by chance, so a prefix that only this kind has comes first, unless the tag spells it out.
+ * @param withPrefix the groups whose keys all have the prefix of this one
+ */
+function clusterOf(group: Variants, found: string | undefined, withPrefix: readonly Variants[]): Cluster {
   const [{ shape, firstKey }] = group as [Variant];
   const prefix = commonPrefix(group) ?? '';
   const label = labelOf(prefix);
-  const word = constantOf(group, tag);
-  const isShared = groups.some((other) => other !== group && commonPrefix(other) === prefix);
-  if (word !== undefined && (isShared || word.toLowerCase().startsWith(label.toLowerCase()))) {
-    return word;
+  const rivals = withPrefix.filter((other) => other !== group);
+  const field =
+    label !== '' && rivals.length > 0 && constantOf(group, found) === undefined ? typeFieldOf(group) : found;
+  const word = constantOf(group, field);
+  const tag = word === undefined ? undefined : field;
+  if (word !== undefined && (rivals.length > 0 || word.toLowerCase().startsWith(label.toLowerCase()))) {
+    return { name: word, variants: group, tag };
   }
-  const fallback = countOf(group) === 1 ? firstKey.slice(0, 40) : shape!.slice(0, 3).join('+');
-  return label || wordInKeys(group) || fallback || 'values';
+  if (label !== '') {
+    const own = ownKeyWord(group, rivals);
+    return { name: own === undefined ? label : prefix + own, variants: group, tag };
+  }
+  const inKeys = wordInKeys(group);
+  const fallback = isNamedByKey(group) ? firstKey : shape!.slice(0, 3).join('+');
+  return {
+    name: inKeys || fallback || 'values',
+    variants: group,
+    isOfShape: inKeys === undefined && shape!.length > 0,
+  };
 }

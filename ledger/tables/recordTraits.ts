@@ -1,4 +1,6 @@
 import { keyParts } from '#trace/keys/keyParts.ts';
+import type { ContentValue } from '#trace/record/contents.ts';
+import { mayHideFields } from './binaryValues.ts';
 import { isKeyColumn, type StateRow } from './stateRow.ts';
 
 /** A word and a separator, as in `order:a7`, or a word before a serial number, as in `CAR12`. */
@@ -6,16 +8,39 @@ const PREFIX = /^\p{L}{1,32}(?:[:_~/.|#-](?=.)|(?=\d+(?:$|[:_~/.|#-])))/u;
 /** A hash or a UUID can begin with letters by chance. */
 const RANDOM_START = /^[\da-f]{8}/i;
 
-/** The object type of a composite key. Types that differ only in a final number are shards of one type. Null for a simple key. */
+const UUID_OR_HASH = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{32,}/gi;
+
+/**
+ * Types that differ only in a final number are shards of one type. So are those that differ in an ID, as when cc-tools makes the key of a
+ * referenced asset the object type of an index.
+ */
+export const commonType = (objectType: string): string =>
+  objectType.replaceAll(UUID_OR_HASH, '*').replace(/(?<=\p{L})[:_~/.|#-]?\d{1,10}$/u, '');
+
+/** The common object type of a composite key. Null for a simple key. */
 export function objectTypeOf(key: string): string | null {
-  return keyParts(key)?.objectType.replace(/(?<=\p{L})[:_~/.|#-]?\d{1,10}$/u, '') ?? null;
+  const parts = keyParts(key);
+  return parts && commonType(parts.objectType);
 }
+
+/** A peer writes this key itself, when a chaincode that requires it is initialised. It is none of the application's records. */
+export const INITIALISED_KEY = String.raw`\u0000\u{10ffff}initialized`;
 
 /** The beginning of a simple key that may name its kind. Empty if there is none. */
 export const prefixOf = (key: string): string => (RANDOM_START.test(key) ? '' : (PREFIX.exec(key)?.[0] ?? ''));
 
 /** A prefix without its separator. */
 export const labelOf = (prefix: string): string => prefix.replace(/\P{L}$/u, '');
+
+/** Stands among the words of a key for any digit. */
+export const NUMBERED = '#';
+
+/** The words of a key after its prefix, such as `item` in `order_item_7`. */
+export function keyWordsOf(key: string, prefix: string): string[] {
+  const rest = key.slice(prefix.length);
+  const words = rest.split(/[^\p{L}\d]+/u).filter((part) => /^\p{L}{1,32}$/u.test(part));
+  return [...words.slice(0, 8), ...(/\d/.test(rest) ? [NUMBERED] : [])];
+}
 
 /** The top-level field to which a column belongs: `items` for `items.price`. No field may take the place of the column `key`. */
 export function topLevelOf(column: string): string {
@@ -36,6 +61,11 @@ export function shapeOf(row: StateRow): string[] | null {
   }
   const { form, cut } = row.entry.value;
   return form === 'masked' || cut ? null : [];
+}
+
+/** Why a value may have more fields than FTL has read. */
+export function hiddenFields(value: ContentValue): 'masked' | 'cut' | 'binary' | null {
+  return value.form === 'masked' ? 'masked' : value.cut ? 'cut' : mayHideFields(value) ? 'binary' : null;
 }
 
 /** Whether a text can be the name of a kind, as the value of a field such as `docType` is. */

@@ -22,7 +22,7 @@ import type { PlacedText } from './placedValues.ts';
 export const LAST_CHANGE = ['last.block', 'last.time', 'last.creator', 'last.txId'];
 
 /** The key, or a part of a composite key. Its text is escaped as in traces. */
-export const isKeyColumn = (column: string): boolean => /^key(?:\.type|\.\d+)?$/.test(column);
+export const isKeyColumn = (column: string): boolean => /^key(?:\.type|\.reference|\.\d+)?$/.test(column);
 
 const isReserved = (column: string): boolean => isKeyColumn(column) || LAST_CHANGE.includes(column);
 

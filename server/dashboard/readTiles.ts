@@ -12,6 +12,7 @@ import { ApiProblem } from '../http/problems.ts';
 import { type QuestionContext, summariseQuestion } from '../questions/askTables.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
 import { questionsOf } from '../savedQuestions/savedQuestions.ts';
+import { withGivenNames } from '../savedTables/namesInQuestion.ts';
 import type { DashboardPeriod, Tile, TileFigure, Tiles } from './schemas.ts';
 
 const TEXTS = defineTexts('tiles', {
@@ -58,7 +59,7 @@ export async function readTiles(context: TilesContext, principal: Principal, req
     context.contents.noteShown();
     items.push({
       id: one.id,
-      sentence: messageOf(questionText(question)),
+      sentence: messageOf(questionText(await withGivenNames(context.store, question))),
       unit: messageOf(unitOf(question)),
       kind,
       meaning: messageOf(TEXTS[kind]()),

@@ -5,7 +5,7 @@ import type { Request, Response } from 'express';
 export type ContentsUse = 'contents_viewed' | 'contents_searched' | 'contents_exported' | 'logs_viewed';
 
 /** Parameters that can hold a condition on contents. `q`, `search` and `question` hold whole searches or questions. */
-const CONDITIONS = /^(not\.)?(field|content|q|search|question)$/;
+const CONDITIONS = /^(not\.)?(field|content|q|search|question|select)$/;
 /** Parameters that name an account, an asset, an amount or a case. The name and the rules of a mapping can repeat contents. */
 const OF_ASSETS = /^(account|statement|name|asset|min|max|mapping|rules|value|case)$/;
 const OMITTED = '(omitted)';

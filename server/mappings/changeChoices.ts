@@ -15,6 +15,8 @@ const TEXTS = defineTexts('changeChoices', {
   change: ['save mappings and fields of lineage', '保存映射和溯源字段'],
 });
 
+export const ENTITLED = `Only operators with the right to see contents may do so. What an account without limits saves applies to all who see the whole channel. What a limited account saves applies only to accounts with the same limits.`;
+
 export type ChoicesContext = AssetsContext & RulesContext;
 
 export const rightsToSave = (principal: Principal) => ({

@@ -15,7 +15,7 @@ import { omitFromTrail } from '../http/soughtContents.ts';
 import { requireSeenEntry } from '../journal/decisionSchemas.ts';
 import { CHANGE_PROBLEMS } from '../register/routes.ts';
 import type { LedgerIndexOptions } from '#store/ledgerIndex/ledgerIndexes.ts';
-import { changeChoices, type ChoicesContext, rightsToSave } from './changeChoices.ts';
+import { changeChoices, type ChoicesContext, ENTITLED, rightsToSave } from './changeChoices.ts';
 import * as EXAMPLES from './examples.ts';
 import { LineageChoice, MappingRemoval, NewLineageChoice, NewMapping, PlaceQuery } from './schemas.ts';
 
@@ -42,7 +42,6 @@ const TEXTS = defineTexts('mappingRoutes', {
 /** Each mapping has a book in the index. */
 const MAX_MAPPINGS = 10;
 
-const ENTITLED = `Only operators with the right to see contents may do so. What an account without limits saves applies to all who see the whole channel. What a limited account saves applies only to accounts with the same limits.`;
 const CHANGE = { method: 'post', tag: 'decisions', problems: [...CHANGE_PROBLEMS, 'chaincode_not_found'] } as const;
 const OF_MAPPING = { ...CHANGE, problems: [...CHANGE.problems, 'assets_not_found'] } as const;
 

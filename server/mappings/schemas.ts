@@ -78,7 +78,7 @@ export const NewLineageChoice = PlaceQuery.extend({
 });
 export type NewLineageChoice = z.infer<typeof NewLineageChoice>;
 
-const Rights = {
+export const Rights = {
   decider: Decider,
   isLimited: z.boolean().describe('Whether what this client saves applies only to accounts with the same limits'),
 };

@@ -32,11 +32,11 @@ export const TABLE_TOOLS = {
   ),
   describe_table: tool(
     'Which columns does a table of list_tables have, and which joins does its data suggest? A suggested join is a guess from matching values.',
-    { ...TableName.shape, ...OFFSET },
+    { ...TableName.omit({ select: true }).shape, ...OFFSET },
     async ({ offset, ...name }, ask) => {
-      const { table, columns } = await ask(listColumns, name);
+      const { table, select, columns } = await ask(listColumns, name);
       const joins = offset === 0 ? (await ask(suggestJoins, table)).items : [];
-      return { table, ...pageOf(columns, offset), joins, link: questionPath({ from: table }) };
+      return { table, select, ...pageOf(columns, offset), joins, link: questionPath({ from: { ...table, select } }) };
     },
   ),
   query_tables: tool(

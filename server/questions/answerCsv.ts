@@ -8,9 +8,9 @@ import type { QuestionAnswer } from './schemas.ts';
 
 export const UNKNOWN_CELL = '(unknown)';
 
-/** The columns as a question names them. */
+/** The columns as a question can name them. */
 export const headingsOf = ({ columns }: QuestionAnswer): string[] =>
-  columns.map(({ column, by }) => [column].flat().join('.') + (by === undefined ? '' : ` (${by})`));
+  columns.map(({ column, label = column, by }) => [label].flat().join('.') + (by === undefined ? '' : ` (${by})`));
 
 /** What a reader must know before trusting the rows from the first one on, in English. */
 export const answerWarnings = (answer: Parameters<typeof answerCaveats>[0]): string[] => [

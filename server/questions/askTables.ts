@@ -1,12 +1,14 @@
 import { RecentCache } from '#base/recentCache.ts';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
 import type { ListedTable, PlacedTable, SuggestedJoin } from '#ledger/questions/answers.ts';
-import { type Question, type TableName, tablesOf, withoutMoment } from '#ledger/questions/question.ts';
+import { isSameColumn, type Question, type TableName, tablesOf, withoutMoment } from '#ledger/questions/question.ts';
 import { questionText, rowText } from '#ledger/questions/questionText.ts';
+import { shownColumn, shownQuestion } from '#ledger/questions/savedTable.ts';
 import { FACT_TYPES, type FactType } from '#ledger/tables/ledgerFacts.ts';
 import type { Moment } from '#ledger/tables/extentAt.ts';
 import { accountsIn } from '#ledger/tables/stateTable.ts';
 import type { OpenLedger } from '#store/ledgerIndex/ledgerIndexes.ts';
+import { readerChoices } from '#store/ledgerIndex/readerChoices.ts';
 import type { EngineClient } from '#store/questions/engineClient.ts';
 import { withEngine } from '#store/questions/engines.ts';
 import { QuestionRefusal } from '#store/questions/limits.ts';
@@ -75,7 +77,12 @@ export async function sourcesOf(
     const chaincodes = ledger
       .chaincodes()
       .filter((name) => (only.chaincode === undefined ? !SYSTEM_CHAINCODES.has(name) : name === only.chaincode));
-    sources.push(...chaincodes.flatMap((chaincode) => types.map((type) => ({ channel, chaincode, type, ledger }))));
+    const choices = await readerChoices(store, channel);
+    sources.push(
+      ...chaincodes.flatMap((chaincode) =>
+        types.map((type) => ({ channel, chaincode, type, ledger, saved: choices(chaincode).tables })),
+      ),
+    );
   }
   return sources;
 }
@@ -89,9 +96,10 @@ async function placed({ store, contents }: QuestionContext, names: readonly Tabl
     const channel = await channelOfChaincode(store, name);
     const ledger = ledgers.get(channel) ?? (await contents.ledger(store, channel, { isExport }));
     ledgers.set(channel, ledger);
+    const saved = (await readerChoices(store, channel))(name.chaincode).tables;
     found.push({
       table: { ...name, channel },
-      source: { channel, chaincode: name.chaincode, type: factTypeOf(name), ledger },
+      source: { channel, chaincode: name.chaincode, type: factTypeOf(name), ledger, saved },
     });
   }
   return found;
@@ -111,10 +119,7 @@ export async function listedTables(
 
 export async function describeTable(context: QuestionContext, principal: Principal, name: TableName) {
   const { table, source } = (await placed(context, [name]))[0]!;
-  return {
-    table,
-    columns: await withTables(principal, [source], {}, (engine, extents) => engine.request('columns', extents, table)),
-  };
+  return withTables(principal, [source], {}, (engine, extents) => engine.request('describe', extents, table));
 }
 
 export async function suggestedJoins(
@@ -138,6 +143,16 @@ async function placedQuestion(context: QuestionContext, asked: Question, isExpor
   const joins = asked.joins?.map((join, n) => ({ ...join, table: joined[n]!.table }));
   const question = { ...asked, from: from!.table, ...(joins && { joins }) };
   return { question, sources: [from!, ...joined].map(({ source }) => source) };
+}
+
+/** The question in the form in which it is kept, with the channel and the selector of each table. */
+export async function settledQuestion(
+  context: QuestionContext,
+  principal: Principal,
+  asked: Question,
+): Promise<Question> {
+  const { question, sources } = await placedQuestion(context, asked, true);
+  return withTables(principal, sources, asked, (engine, extents) => engine.request('settle', extents, question));
 }
 
 /**
@@ -180,8 +195,12 @@ export async function answerQuestion(
   paging: Paging,
   isExport = false,
 ): Promise<QuestionAnswer> {
-  const { question, sources } = await placedQuestion(context, asked, isExport);
+  const { question: unsettled, sources } = await placedQuestion(context, asked, isExport);
+  const savedOf = ({ channel, chaincode }: TableName) =>
+    sources.find((one) => one.channel === channel && one.chaincode === chaincode)!.saved;
   return withTables(principal, sources, asked, async (engine, extents) => {
+    const question = await engine.request('settle', extents, unsettled);
+    const shown = shownQuestion(question, savedOf);
     const answer = await engine.request('answer', extents, question, paging);
     const blocks = Array.from(new Map(extents.map(({ channel, block }) => [channel, { channel, block }])).values());
     const texts = [...answer.rows, ...(answer.other?.rows ?? [])].flatMap(({ cells }) =>
@@ -189,10 +208,14 @@ export async function answerQuestion(
     );
     return {
       question,
-      sentence: messageOf(questionText(question)),
-      row: messageOf(rowText(question)),
+      sentence: messageOf(questionText(shown)),
+      row: messageOf(rowText(shown)),
       blocks,
       ...answer,
+      columns: answer.columns.map((one) => {
+        const label = one.isTotal ? one.column : shownColumn(question, savedOf, one.column);
+        return isSameColumn(label, one.column) ? one : Object.assign({}, one, { label });
+      }),
       accounts: accountsIn([['key', texts]], await accountNamesOf(context.store)),
     };
   });

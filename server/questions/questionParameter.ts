@@ -3,10 +3,12 @@ import { isObject } from '#base/json.ts';
 import { Question } from '#ledger/questions/question.ts';
 import { parseDecimal } from '#ledger/tables/decimal.ts';
 import { scalarsOf } from '#trace/contents/flatten.ts';
+import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { issueMessage } from '../http/issueTexts.ts';
 import { causeOf, unknownFieldText } from '../http/parseInput.ts';
+import { invalidInput } from '../http/problems.ts';
 
 const TEXTS = defineTexts('questionParameter', {
   json: [
@@ -18,6 +20,10 @@ const TEXTS = defineTexts('questionParameter', {
     '位数超出了 JSON 数字的精度。请为其加上引号',
   ],
   long: ['must have at most {max} characters as JSON', '写成 JSON 后不得超过 {max} 个字符'],
+  longer: [
+    'must have at most {max} characters as JSON, together with the selectors of its tables',
+    '连同各表的选择条件写成 JSON 后不得超过 {max} 个字符',
+  ],
   missing: ['is missing', '缺少此项'],
 });
 
@@ -91,6 +97,15 @@ export const KeptQuestion = Question.refine(
   (question) => JSON.stringify(question).length <= MAX_QUESTION_LENGTH,
   issueMessage(TEXTS.long({ max: MAX_QUESTION_LENGTH })),
 );
+
+/** A settled question has grown by its selectors, and the journal could not read one that is too long. @throws ApiProblem */
+export function keptQuestion(settled: Question): Question {
+  const { data } = KeptQuestion.safeParse(settled);
+  if (data === undefined) {
+    throw invalidInput([{ path: 'question', ...messageOf(TEXTS.longer({ max: MAX_QUESTION_LENGTH })) }], 'body');
+  }
+  return data;
+}
 
 /** A question in a parameter. Each of its issues names the place and the cause. */
 export const QuestionParameter = z

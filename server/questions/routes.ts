@@ -1,16 +1,24 @@
 import { z } from 'zod';
 import { accountNamesOf } from '#ledger/names/accountNames.ts';
-import { type Question, TableName } from '#ledger/questions/question.ts';
+import type { Question } from '#ledger/questions/question.ts';
 import { questionText, rowText } from '#ledger/questions/questionText.ts';
 import { MAX_EXPORTED_ROWS } from '#store/questions/limits.ts';
 import { messageOf } from '#trace/texts/render.ts';
-import { WhyNoTables, whyNoTables } from '../contents/whyNoTables.ts';
+import { whyNoTables } from '../contents/whyNoTables.ts';
 import { sendParts } from '../http/sendExport.ts';
 import { jsonOperation, rawOperation } from '../http/operation.ts';
 import { sendExport } from '../http/sendExport.ts';
 import { answerCsv } from './answerCsv.ts';
 import { answerQuestion, describeTable, type QuestionContext, listedTables, suggestedJoins } from './askTables.ts';
-import { JoinList, QuestionAnswer, QuestionQuery, TableDescription, TableList, TableListQuery } from './schemas.ts';
+import {
+  JoinList,
+  QuestionAnswer,
+  QuestionQuery,
+  TableDescription,
+  TableList,
+  TableListQuery,
+  TableQuery,
+} from './schemas.ts';
 import { withTablesFile } from './tablesFile.ts';
 
 const PAGE = 100;
@@ -23,6 +31,7 @@ const COMMON = {
 } as const;
 
 const TABLE = { channel: 'mychannel', chaincode: 'basic', of: 'records', name: 'asset' } as const;
+const SELECTED = { table: TABLE, select: [{ prefix: 'asset' }] };
 const TABLE_QUERY = 'chaincode=basic&of=records&name=asset';
 const QUESTION = {
   from: TABLE,
@@ -36,15 +45,15 @@ export const listTables = jsonOperation({
   id: 'listTables',
   path: '/api/v1/tables',
   summary: 'The tables of the chaincodes',
-  description: `Each kind of record, its versions, each event and each function is a table. ${RIGHT}`,
+  description: `Each kind of record, its versions, each event and each function is a table. Users can define others. ${RIGHT}`,
   query: TableListQuery.extend({
     fields: z.enum(['true', 'false']).describe('`true` adds the fields of each table, with example values').optional(),
   }),
   answer: {
     name: 'TableList',
-    schema: TableList.extend({ whyEmpty: WhyNoTables }),
+    schema: TableList,
     description: 'The tables by channel and chaincode',
-    example: { items: [{ table: TABLE, count: 41, lists: [], omissions: [] }] },
+    example: { items: [{ ...SELECTED, isSaved: false, count: 41, lists: [], omissions: [] }] },
   },
   async handle({ query, principal }, context: QuestionContext) {
     const items = await listedTables(context, principal, query, query.fields === 'true');
@@ -76,12 +85,12 @@ export const listColumns = jsonOperation({
   path: '/api/v1/tables/columns',
   summary: 'The columns of a table',
   description: RIGHT,
-  query: TableName,
+  query: TableQuery,
   answer: {
     name: 'TableDescription',
     schema: TableDescription,
     description: 'The table and its columns',
-    example: { table: TABLE, columns: [{ name: 'Owner', type: 'text', origin: 'field', examples: ['Zoe', 'Max'] }] },
+    example: { ...SELECTED, columns: [{ name: 'Owner', type: 'text', origin: 'field', examples: ['Zoe', 'Max'] }] },
   },
   exampleQuery: TABLE_QUERY,
   async handle({ query, principal }, context: QuestionContext) {
@@ -95,13 +104,21 @@ export const suggestJoins = jsonOperation({
   path: '/api/v1/tables/joins',
   summary: 'Tables that can be joined with a table',
   description: `A join is suggested if at least half of the first values of a column are the keys of the other side, parts of them, or the IDs after their prefix. A column of numbers must also be named after the other side. ${RIGHT}`,
-  query: TableName,
+  query: TableQuery,
   answer: {
     name: 'JoinList',
     schema: JoinList,
     description: 'The most likely joins first',
     example: {
-      items: [{ table: { ...TABLE, name: 'owner' }, on: [{ column: 'Owner', equals: 'key' }], matched: 40, count: 41 }],
+      items: [
+        {
+          table: { ...TABLE, name: 'owner' },
+          select: [{ objectType: 'owner' }],
+          on: [{ column: 'Owner', equals: 'key' }],
+          matched: 40,
+          count: 41,
+        },
+      ],
     },
   },
   exampleQuery: TABLE_QUERY,

@@ -1,3 +1,4 @@
+import type { TableDefinition } from '#ledger/questions/savedTable.ts';
 import { extentAt, type Moment } from '#ledger/tables/extentAt.ts';
 import { startOf } from '#store/ledgerIndex/indexDatabase.ts';
 import type { OpenLedger } from '#store/ledgerIndex/ledgerIndexes.ts';
@@ -5,6 +6,7 @@ import type { SourceExtent, SourceName } from '#store/questions/sourceExtent.ts'
 
 export interface Source extends SourceName {
   readonly ledger: OpenLedger;
+  readonly saved: readonly TableDefinition[];
 }
 
 export function extentOf({ ledger, ...name }: Source, moment: Moment): SourceExtent {
@@ -16,7 +18,7 @@ export function extentOf({ ledger, ...name }: Source, moment: Moment): SourceExt
 export function stampOf(source: Source, moment: Moment): string {
   const { facts, lastBlock } = source.ledger;
   const { block, omissions } = extentOf(source, moment);
-  return JSON.stringify([facts.stamp(), omissions, block < lastBlock ? block : 'last']);
+  return JSON.stringify([facts.stamp(), source.saved, omissions, block < lastBlock ? block : 'last']);
 }
 
 /** For each source of a question: the last block that was read, and all else that decides its rows up to that block. */
@@ -24,8 +26,7 @@ export type SourceMarks = readonly { readonly block: number; readonly stamp: str
 
 /**
  * Says whether an answer about a moment may have changed since `before`. It reads only the new blocks in the ledger index, so the
- * transactions of other chaincodes start no process for questions. Facts after the moment count too, because they can change which
- * records form a table.
+ * transactions of other chaincodes start no process for questions.
  */
 export async function sourceChanges(
   sources: readonly Source[],
@@ -43,7 +44,8 @@ export async function sourceChanges(
     hasChanged ||=
       earlier?.stamp !== stamp ||
       earlier.block > lastBlock ||
-      (await hasFacts(facts.pages(chaincode, type, startOf(earlier.block + 1))));
+      (earlier.block < extentOf(source, moment).block &&
+        (await hasFacts(facts.pages(chaincode, type, startOf(earlier.block + 1)))));
   }
   return { hasChanged, marks };
 }

@@ -17,7 +17,7 @@ import type { Seen } from '../http/seenVersion.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import { deciderOf, requireSeenEntry } from '../journal/decisionSchemas.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
-import { QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
+import { keptQuestion, QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
 import { CHANGE_PROBLEMS } from '../register/routes.ts';
 import { fieldNotices } from '../traces/columns.ts';
 import { contentsObstacles } from '../traces/contentsNotices.ts';
@@ -220,8 +220,8 @@ export const addRule = jsonOperation({
         : await withLowPriority(() =>
             readRows(inScope, { ...principal, ...(isBound(scope) && { visibility: scope }) }, question),
           );
-    // The question is saved with its channels, so that it still has one meaning if another channel gets the chaincode.
-    const definition = { ...written, ...(reading && { question: reading.question }) };
+    // With its channels and selectors, the question keeps its meaning when another channel gets the chaincode, or the records change.
+    const definition = { ...written, ...(reading && { question: keptQuestion(reading.question) }) };
     const decision = await rules.journal.add(principal, async () => {
       const all = await rules.rules(principal);
       const edited = replaces === undefined ? null : requireSaved(all, replaces, seen);

@@ -11,8 +11,9 @@ import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { hasRole, type Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
-import { KeptQuestion, QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
+import { KeptQuestion, keptQuestion, QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
+import { keptForm } from './keptForm.ts';
 import { ownQuestions, QUESTION_REMOVED, QUESTION_SAVED, questionsOf } from './savedQuestions.ts';
 
 const MAX_SAVED = 50;
@@ -91,7 +92,7 @@ export const saveQuestion = jsonOperation({
   path: '/api/v1/saved-questions',
   method: 'post',
   summary: 'Save a question for the account',
-  description: `Every account with the right to see contents can keep ${MAX_SAVED} questions, and save ${MAX_SAVES_A_DAY} in a day. Saving a question again changes nothing.`,
+  description: `Every account with the right to see contents can keep ${MAX_SAVED} questions, and save ${MAX_SAVES_A_DAY} in a day. A question is saved with the channels and the selectors of its tables. Saving it again changes nothing.`,
   body: {
     name: 'NewSavedQuestion',
     schema: z.strictObject({ question: KeptQuestion }),
@@ -99,15 +100,16 @@ export const saveQuestion = jsonOperation({
     example: { question: QUESTION },
   },
   problems: ['forbidden', 'decision_not_saved'],
-  async handle({ body: { question }, principal, request }, context: Context) {
+  async handle({ body: { question: asked }, principal, request }, context: Context) {
     omitFromTrail(request, 'question');
     requireSaver(principal, context);
+    const question = keptQuestion(await keptForm.ask(asked, principal, context));
     const { journal } = context.rules;
     const { organizations, channels } = principal.visibility ?? EVERYTHING;
     await journal.add(principal, async () => {
       const all = await ownQuestions(journal, principal);
       const kept = all.filter(({ isRemoved }) => !isRemoved);
-      if (kept.some((one) => isDeepStrictEqual(one.question, question))) {
+      if (kept.some((one) => [question, asked].some((form) => isDeepStrictEqual(one.question, form)))) {
         return null;
       }
       if (kept.length >= MAX_SAVED) {

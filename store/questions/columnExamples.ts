@@ -1,4 +1,5 @@
 import type { DescribedColumn, ListedTable } from '#ledger/questions/answers.ts';
+import { columnsBefore } from './columnSamples.ts';
 import type { FactTable } from './factTable.ts';
 
 const EXAMPLES = 5;
@@ -7,13 +8,13 @@ const LISTED_FIELDS = 40;
 /** The columns of a table with some values, by which a reader recognises a field whose name means nothing to them. */
 export const describedColumns = ({ columns, samples }: FactTable): DescribedColumn[] =>
   Array.from(columns.values(), (column) => {
-    const own = samples.get(column.name) ?? [];
-    const values = [...own, ...own.flatMap(({ elements }) => Array.from(elements?.values() ?? []))];
-    return { ...column, examples: [...new Set(values.flatMap((one) => Array.from(one.values)))].slice(0, EXAMPLES) };
+    const { values = [], lists = [] } = samples.get(column.name) ?? {};
+    const ofElements = [...columnsBefore(lists, Infinity).values()].flatMap((one) => one.values);
+    return { ...column, examples: [...new Set([...values, ...ofElements])].slice(0, EXAMPLES) };
   });
 
 export const listedFields = (table: FactTable): ListedTable['fields'] =>
   describedColumns(table)
     .filter(({ name, origin }) => name === 'key' || origin === 'field')
     .slice(0, LISTED_FIELDS)
-    .map(({ name, examples }) => ({ name, examples }));
+    .map(({ name, label, examples }) => ({ name, label, examples }));

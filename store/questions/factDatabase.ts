@@ -15,6 +15,7 @@ import {
 } from '#ledger/questions/values.ts';
 import { add, divide, parseDecimal } from '#ledger/tables/decimal.ts';
 import type { Omission, OmissionKind } from '#ledger/tables/omission.ts';
+import type { CellMembers } from './cellMembers.ts';
 import type { Damage, DamagedRows } from './damagedRows.ts';
 import { MAX_DATABASE_MB, MAX_QUESTION_MS, tooLarge, tooSlow } from './limits.ts';
 import type { VersionChain } from './versionChain.ts';
@@ -78,7 +79,12 @@ type Result = string | number | boolean | null;
 export class FactDatabase {
   readonly sqlite = new DatabaseSync(':memory:');
   /** By the number of a source, what it keeps outside of its tables. */
-  readonly sources = new Map<number, { readonly chain: VersionChain; readonly damaged: DamagedRows }>();
+  readonly sources = new Map<
+    number,
+    { readonly chain: VersionChain; readonly damaged: DamagedRows; readonly members: CellMembers }
+  >();
+  /** The codes of rows that the running request reads. */
+  #codes: Uint8Array[] = [];
   /** By kind, the damaged rows in which a cell was unknown, or the values that a function could not judge. */
   readonly #unknown = new Map<OmissionKind, Map<number, Set<number>>>();
   #scratchTables: string[] = [];
@@ -108,10 +114,14 @@ export class FactDatabase {
       'undated',
     );
     this.#define('member', (json, name) => memberOf(JSON.parse(json), JSON.parse(name)));
-    this.#define('object_cell', (json, members) => {
-      const cells = JSON.parse(json) as Record<string, unknown>;
-      return objectCell((JSON.parse(members) as [string, string][]).map(([path, member]) => [path, cells[member]]));
+    this.#define('object_cell', (source, json, column) => {
+      const start = `${JSON.parse(column) as string}.`;
+      const cells = [...this.sources.get(Number(source))!.members.read(json)];
+      return objectCell(
+        cells.flatMap(([name, cell]) => (name.startsWith(start) ? [[name.slice(start.length), cell]] : [])),
+      );
     });
+    this.sqlite.function('row_code', (codes, row) => this.#codes[codes as number]![row as number]!);
     this.#define('is_known', (source, row, damage: Damage, column, isWhole) => {
       const reason = this.sources.get(Number(source))!.damaged.unknown(damage, column, Boolean(isWhole));
       return reason === null || this.note(reason, Number(source), Number(row));
@@ -161,6 +171,12 @@ export class FactDatabase {
       };
       this.#define(`total_${name}`, extreme, 'uncompared');
     }
+  }
+
+  /** The SQL for the code that the row `fact` has in a list, until the request ends. */
+  codeSql(codes: Uint8Array): string {
+    const known = this.#codes.indexOf(codes);
+    return `row_code(${known >= 0 ? known : this.#codes.push(codes) - 1}, fact.rowid)`;
   }
 
   /** Notes that the running question has met something unknown. A source and a row of its facts are given if rows are counted. */
@@ -237,6 +253,8 @@ export class FactDatabase {
       return this.apart(work);
     } catch (error) {
       throw sqliteCodeOf(error) === SQLITE_FULL ? tooLarge() : error;
+    } finally {
+      this.#codes = [];
     }
   }
 }

@@ -1,142 +1,134 @@
-import { getOrMake } from '#base/getOrMake.ts';
-import type { ColumnType, PlacedTable, TableColumn } from '#ledger/questions/answers.ts';
-import { CODE, ELEMENT, originOf, POSITION, TRANSACTION_COLUMNS, VERSION_COLUMNS } from '#ledger/questions/cells.ts';
-import { typeOfValue } from '#ledger/questions/values.ts';
+import type { PlacedTable, TableColumn } from '#ledger/questions/answers.ts';
+import { CODE, ELEMENT, originOf, POSITION, type TRANSACTION_COLUMNS } from '#ledger/questions/cells.ts';
+import { definitionOf, namedColumn, type TableDefinition } from '#ledger/questions/savedTable.ts';
 import { addOmissions, type Omission } from '#ledger/tables/omission.ts';
+import { type Selector, selectorId } from '#ledger/tables/selector.ts';
 import { POSITIONS } from '../core/keyUses.ts';
 import { startOf } from '../ledgerIndex/indexDatabase.ts';
-import { type FactDatabase, IN_PIECE, literal, nameLiteral } from './factDatabase.ts';
-import type { ColumnSample, FactSource, Variant } from './factSource.ts';
+import type { SeenColumn } from './columnSamples.ts';
+import { type FactDatabase, IN_PIECE, nameLiteral } from './factDatabase.ts';
+import { leftOutRows } from './leftOutRows.ts';
+import { type Selection, selectionOf } from './selection.ts';
+import { offeredTables, selectorNamed, type SourceView } from './sourceTables.ts';
+import { TableColumns } from './tableColumns.ts';
 import { unknownName } from './unknownName.ts';
-
-/** The part of a source that a request is about. */
-export interface SourceView {
-  readonly source: FactSource;
-  readonly block: number;
-  /** Why the source may lack rows up to that block. */
-  readonly omissions: readonly Omission[];
-  /** Limits the view to these rows of the facts. */
-  readonly rows?: readonly number[];
-}
-
-type Samples = ReadonlyMap<string, readonly ColumnSample[]>;
-
-function joinSamples(all: readonly ReadonlyMap<string, ColumnSample>[]): Samples {
-  const joined = new Map<string, ColumnSample[]>();
-  all.forEach((samples) => samples.forEach((sample, name) => getOrMake(joined, name, () => []).push(sample)));
-  return joined;
-}
-
-/** The type of most sampled values, so that a stray `n/a` does not make a column of amounts a text. */
-function typeOf(samples: readonly ColumnSample[]): ColumnType {
-  const byType = Map.groupBy(
-    samples.flatMap(({ values }) => [...values]),
-    typeOfValue,
-  );
-  const [[type] = ['text' as const]] = [...byType].toSorted(([, a], [, b]) => b.length - a.length);
-  return samples.some(({ elements }) => elements !== null) ? 'list' : type;
-}
-
-const typed = (name: string, type: ColumnType): TableColumn => ({ name, type, origin: originOf(name) });
-
-const numbersOf = (variants: readonly Variant[]): string => variants.map(({ number }) => number).join();
 
 /**
  * One table as users see it. Its SQL calls a fact `fact`, its transaction `tx`, an element `item`, and the neighbouring versions of its key
- * `earlier` and `later`.
+ * `earlier` and `later`. Nothing about it depends on the rows after the block of its view, except that it knows the names of their columns.
  */
 export class FactTable {
-  readonly name: PlacedTable;
-  readonly columns: ReadonlyMap<string, TableColumn>;
-  readonly samples: Samples;
+  readonly name: PlacedTable & { readonly select: Selector };
+  /** What users have saved about it. */
+  readonly definition: TableDefinition | undefined;
   readonly #db: FactDatabase;
   readonly #view: SourceView;
-  readonly #variants: readonly Variant[];
+  readonly #selection: Selection;
+  readonly #columns: TableColumns;
+  #laterColumns: TableColumns | undefined;
   #laterSql: string | undefined;
 
   /** @throws QuestionRefusal if the source has no such table */
-  constructor(db: FactDatabase, view: SourceView, name: PlacedTable) {
-    [this.#db, this.#view, this.name] = [db, view, name];
-    const tables = view.source.tables(name.of);
-    this.#variants = tables.get(name.name) ?? unknownName('table', name.name, [...tables.keys()], view.omissions);
-    const own = joinSamples(this.#variants.map(({ columns }) => columns));
-    this.samples = name.list === undefined ? own : new Map([...own, ...this.#elementSamples(own, name.list)]);
-    const fixed = (types: Readonly<Record<string, ColumnType>>) =>
-      Object.entries(types).map(([text, type]) => typed(text, type));
-    const sampled = Array.from(this.samples, ([text, samples]) => typed(text, typeOf(samples)));
-    const fields = sampled.filter(({ origin }) => origin === 'field');
-    const ofVersions = [
-      ...fixed(VERSION_COLUMNS),
-      ...fields.map((one) => typed(`before.${one.name}`, one.type)),
-      ...fields.filter(({ type }) => type === 'number').map((one) => typed(`difference.${one.name}`, 'number')),
-    ];
-    const all = [
-      ...sampled,
-      ...(name.list === undefined ? [] : [typed(POSITION, 'number')]),
-      ...(name.of === 'invalidCalls' ? [typed(CODE, 'text')] : []),
-      ...fixed(TRANSACTION_COLUMNS),
-      ...(name.of === 'versions' ? ofVersions : []),
-    ];
-    this.columns = new Map(all.map((one) => [one.name, one]));
-  }
-
-  #elementSamples(own: Samples, list: string): Samples {
-    const listsIn = (name: string) => own.get(name)?.flatMap(({ elements }) => elements ?? []) ?? [];
-    if (listsIn(list).length === 0) {
-      unknownName(
-        'list',
-        list,
-        [...own.keys()].filter((name) => listsIn(name).length > 0),
-        this.#view.omissions,
-      );
+  constructor(db: FactDatabase, view: SourceView, asked: PlacedTable) {
+    [this.#db, this.#view] = [db, view];
+    const { of } = asked;
+    const refuse = () => {
+      const known = offeredTables(db, view, of).map(({ name }) => name);
+      return unknownName(asked.select === undefined ? 'table' : 'selector', asked.name, known, view.omissions);
+    };
+    const select = asked.select ?? selectorNamed(view, asked) ?? refuse();
+    this.definition = definitionOf(view.saved, { ...asked, select });
+    this.#selection = selectionOf(db, view.source, of, select);
+    // The table of invalid calls exists without rows too, so that a question about failed attempts can find none.
+    if (this.#selection.parts.length === 0 && this.definition === undefined && of !== 'invalidCalls') {
+      refuse();
     }
-    return joinSamples(listsIn(list));
+    this.name = { ...asked, name: this.definition?.name ?? asked.name, select };
+    this.#columns = this.#columnsBefore(this.#end);
+    if (asked.list !== undefined && !this.lists.includes(asked.list)) {
+      const { lists } = this.#columnsBefore(Infinity);
+      const list = [namedColumn(this.definition, asked.list), asked.list].find((one) => lists.includes(one));
+      this.name = { ...this.name, list: list ?? unknownName('list', asked.list, lists, view.omissions) };
+      this.#columns = this.#columnsBefore(this.#end);
+    }
   }
 
-  /** @throws QuestionRefusal */
+  #columnsBefore(end: number): TableColumns {
+    const parts = this.#selection.parts.map(({ columns }) => columns);
+    return new TableColumns(parts, end, this.name, this.definition);
+  }
+
+  get columns(): ReadonlyMap<string, TableColumn> {
+    return this.#columns.offered;
+  }
+
+  get samples(): ReadonlyMap<string, SeenColumn> {
+    return this.#columns.samples;
+  }
+
+  /** The fields that hold a list. */
+  get lists(): readonly string[] {
+    return this.#columns.lists;
+  }
+
+  /**
+   * A column that only later rows have is empty, so that one question can be asked about every block.
+   * @throws QuestionRefusal
+   */
   column(name: string): TableColumn {
-    return this.columns.get(name) ?? unknownName('column', name, [...this.columns.keys()], this.#view.omissions);
+    const known = this.#columns.get(name);
+    if (known !== undefined) {
+      return known;
+    }
+    const origin = originOf(name);
+    const isDifference = origin === 'difference';
+    // Later rows can also change whether a field counts as a number.
+    const sought = isDifference ? name.replace('difference', 'before') : name;
+    return (this.#laterColumns ??= this.#columnsBefore(Infinity)).get(sought) === undefined
+      ? unknownName(
+          'column',
+          name,
+          [...this.columns.values()].map((one) => one.label ?? one.name),
+          this.#view.omissions,
+        )
+      : { name, type: isDifference ? 'number' : 'text', origin };
   }
 
   /** Why rows may be missing or outdated. @param matchedOn the columns of a join that keeps rows without a match */
   omissions(withHistory = false, matchedOn?: readonly string[]): Omission[] {
     const { source, omissions } = this.#view;
     const { list } = this.name;
-    const rowsOf = (variants: readonly Variant[]) =>
-      `FROM ${source.facts} AS fact WHERE ${this.#selection(variants, withHistory)}`;
-    const unsorted = source.mayBelongTo(this.name);
+    const rowsWhere = (condition = this.#selection.sql(this.#db)) =>
+      `FROM ${source.facts} AS fact WHERE ${this.#where(condition, withHistory)}`;
     // Keys that were cut look like one key, and an unknown list has an unknown number of rows.
     const ofRows = this.#db.apart(() => {
       for (const column of (list === undefined ? ['key'] : ['key', list]).filter((one) => source.mayBeUnknown(one))) {
-        const unknown = `SELECT 1 ${rowsOf(this.#variants)} AND fact.damaged NOT NULL AND NOT ${this.#isKnown('fact', column, false)}`;
+        const unknown = `SELECT 1 ${rowsWhere()} AND fact.damaged NOT NULL AND NOT ${this.#isKnown('fact', column, false)}`;
         this.#db.scratchInPieces(`${unknown} AND ${IN_PIECE}`, source.facts);
       }
       // An object in the place of the list has no elements, although it may stand for one.
       if (list !== undefined && this.samples.keys().some((name) => name.startsWith(`${list}.`))) {
         const isObject = `${this.#objectCell('fact', list)} <> ''`;
-        const unknown = `SELECT ${this.#unknownShape('fact')} ${rowsOf(this.#variants)} AND ${isObject}`;
+        const unknown = `SELECT ${this.#unknownShape('fact')} ${rowsWhere()} AND ${isObject}`;
         this.#db.scratchInPieces(`${unknown} AND ${IN_PIECE}`, source.facts);
       }
       return this.#db.omissions;
     });
-    // The kinds are a guess, so a match may be among the siblings that have the same columns.
-    const couldMatch = ({ columns }: Variant) =>
-      matchedOn?.every((name) => columns.has(originOf(name) === 'element' ? list! : name));
-    const similar = source.siblingsOf(this.name).filter((one) => !unsorted.includes(one) && couldMatch(one));
-    const ofKinds = [...unsorted, ...similar].map((one) => ({
-      kind: similar.includes(one) ? ('other_kind' as const) : (one.unknownKind ?? ('binary' as const)),
-      count: this.#db.number(`SELECT count(*) ${rowsOf([one])}`),
+    const columns = matchedOn?.map((name) => (originOf(name) === 'element' ? list! : name));
+    const leftOut = leftOutRows(this.#db, this.#view, this.name, columns).map(([kind, condition]) => ({
+      kind,
+      count: this.#db.number(`SELECT count(*) ${rowsWhere(condition)}`),
     }));
     return addOmissions(
       omissions,
       ofRows,
-      ofKinds.filter((one) => one.count > 0),
+      leftOut.filter((one) => one.count > 0),
     );
   }
 
   /** The SQL for the rows, with the given columns as `c0`, `c1` and so on. @param withHistory records are given in all their versions */
   select(columns: readonly string[], withHistory = false): string {
-    const { facts, transactions } = this.#view.source;
+    const { facts, transactions, members } = this.#view.source;
     const cells = columns.map((name, n) => `, ${this.#cell(name)} AS c${n}`).join('');
     const period = withHistory
       ? ', tx.block_time AS since, later.place AS until_place, later_tx.block_time AS until'
@@ -144,18 +136,19 @@ export class FactTable {
     const { list } = this.name;
     // SQLite leaves out an outer join on a unique key if no column of it is used.
     return `SELECT fact.place AS place${period}${cells} FROM ${facts} AS fact
-      ${list === undefined ? '' : `CROSS JOIN json_each(fact.cells, ${this.#view.source.pathOf(list)}) AS item`}
+      ${list === undefined ? '' : `CROSS JOIN json_each(fact.cells, ${members.pathOf(list)}) AS item ON item.key NOT NULL OR item.value <> ''`}
       LEFT JOIN ${transactions} AS tx ON tx.place = fact.place
       LEFT JOIN ${facts} AS earlier ON earlier.rowid = fact.earlier
       LEFT JOIN ${facts} AS later ON later.rowid = ${this.#later}
       LEFT JOIN ${transactions} AS later_tx ON later_tx.place = later.place
-      WHERE ${this.#selection(this.#variants, withHistory)}`;
+      WHERE ${this.#where(this.#selection.sql(this.#db), withHistory)}`;
   }
 
-  /** Which facts belong to the table, or may do so, and its columns. Later facts can change this for earlier blocks too. */
+  /** While it stays the same from block to block, a row counts in the same way at each. */
   get layout(): string {
-    const unsorted = this.#view.source.mayBelongTo(this.name).map(({ number, unknownKind }) => [number, unknownKind]);
-    return JSON.stringify([numbersOf(this.#variants), unsorted, [...this.columns.values()]]);
+    const { source, block, saved } = this.#view;
+    const columns = [...this.columns.values()];
+    return JSON.stringify([selectorId(this.name.select), source.suggestions.changesUpTo(block), saved, columns]);
   }
 
   /** The name of the table with its facts. */
@@ -176,13 +169,13 @@ export class FactTable {
     return (this.#laterSql ??= this.#view.source.laterSql('fact.rowid', this.#end));
   }
 
-  #selection(variants: readonly Variant[], withHistory: boolean): string {
+  #where(condition: string, withHistory: boolean): string {
     const ofRecords =
       this.name.of === 'records' ? ['NOT fact.is_deletion', ...(withHistory ? [] : [`${this.#later} IS NULL`])] : [];
     const { rows } = this.#view;
     return [
       ...(rows === undefined ? [] : [`fact.rowid IN (${rows.join()})`]),
-      `fact.variant IN (${numbersOf(variants)})`,
+      condition,
       `fact.place < ${this.#end}`,
       ...ofRecords,
     ].join(' AND ');
@@ -202,19 +195,21 @@ export class FactTable {
     const cell =
       column === 'key'
         ? `${row}.key`
-        : `coalesce(${row}.cells ->> ${source.pathOf(column)}, ${this.#objectCell(row, column)})`;
+        : `coalesce(${row}.cells ->> ${source.members.pathOf(column)}, ${this.#objectCell(row, column)})`;
     // A row that has a list where others have an object has no single value for a field of that object.
-    const isInList = [...this.columns.values()]
-      .filter(({ name, type, origin }) => origin === 'field' && type === 'list' && column.startsWith(`${name}.`))
-      .map(({ name }) => `json_type(${row}.cells, ${source.pathOf(name)}) IS 'array'`)
+    const isInList = this.lists
+      .filter((name) => column.startsWith(`${name}.`))
+      .map((name) => `json_type(${row}.cells, ${source.members.pathOf(name)}) IS 'array'`)
       .join(' OR ');
     return this.#ifKnown(row, column, isInList === '' ? cell : `iif(${isInList}, ${this.#unknownShape(row)}, ${cell})`);
   }
 
   /** The JSON of the object that a row has in a column, or the empty text. */
   #objectCell(row: string, column: string): string {
-    const inner = originOf(column) === 'field' ? this.#view.source.membersIn(column) : [];
-    return inner.length === 0 ? `''` : `object_cell(json(${row}.cells), ${literal(JSON.stringify(inner))})`;
+    const { number, members } = this.#view.source;
+    return originOf(column) === 'field' && members.mayHoldObject(column)
+      ? `object_cell(${number}, json(${row}.cells), ${nameLiteral(column)})`
+      : `''`;
   }
 
   #unknownShape(row: string): string {

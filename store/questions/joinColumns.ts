@@ -24,10 +24,10 @@ const endsKeys = (field: SampledColumn, key: SampledColumn): boolean =>
 
 /** A field that only repeats the key of its own record is left out, because it would double each suggestion. */
 export function joinColumns(table: FactTable): { readonly identifiers: Identifier[]; readonly all: SampledColumn[] } {
-  const sampled = Array.from(table.samples, ([column, samples]) => ({
+  const sampled = Array.from(table.samples, ([column, { values }]) => ({
     table,
     column,
-    values: new Set(samples.flatMap((sample) => Array.from(sample.values))),
+    values: new Set(values),
   })).filter(({ column, values }) => values.size > 0 && ['text', 'number'].includes(table.column(column).type));
   const { keys = [], fields = [] } = Object.groupBy(sampled, ({ column }) =>
     table.column(column).origin === 'key' ? 'keys' : 'fields',

@@ -12,10 +12,8 @@ export const MAX_EXPORTED_ROWS = 50_000;
 export const MAX_DATABASE_MB = 512;
 /** The characters of a question's SQL. SQLite needs 20 times as much memory to compile it, which no other limit covers. */
 export const MAX_SQL_LENGTH = 1_000_000;
-/** Names of fields can be data, so a chaincode may have any number of them. */
+/** The fields of a table that are listed. Their names can be data, so it may have any number of them. */
 export const MAX_COLUMNS = 2000;
-/** Clients choose the names of functions, and chaincodes may put data into the names of events. */
-export const MAX_NAMES = 500;
 
 export const LIMIT_TEXTS = defineTexts('questionLimits', {
   time: [

@@ -1,4 +1,5 @@
 import type { TableName } from '#ledger/questions/question.ts';
+import type { TableDefinition } from '#ledger/questions/savedTable.ts';
 import type { FactType } from '#ledger/tables/ledgerFacts.ts';
 import type { Omission } from '#ledger/tables/omission.ts';
 
@@ -13,6 +14,8 @@ export interface SourceName {
 export interface SourceExtent extends SourceName {
   readonly block: number;
   readonly omissions: readonly Omission[];
+  /** The tables of its chaincode that users have saved. */
+  readonly saved?: readonly TableDefinition[];
 }
 
 const FACTS_OF: Readonly<Record<TableName['of'], FactType>> = {

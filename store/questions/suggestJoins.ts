@@ -1,5 +1,5 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import type { SuggestedJoin } from '#ledger/questions/answers.ts';
+import { selectorBeside, type SuggestedJoin } from '#ledger/questions/answers.ts';
 import type { FactDatabase } from './factDatabase.ts';
 import type { FactTable } from './factTable.ts';
 import { joinColumns, mayName, type SampledColumn } from './joinColumns.ts';
@@ -85,7 +85,12 @@ export function suggestJoins(
           from: from.name,
           joins: [{ as: 'other', table, on, keep: 'unmatched' }],
         });
-        return { table, on, matched: count - db.number(`SELECT count(*) FROM ${others.save([])}`), count };
+        return {
+          ...selectorBeside(table),
+          on,
+          matched: count - db.number(`SELECT count(*) FROM ${others.save([])}`),
+          count,
+        };
       }),
     )
     .filter(({ matched }) => matched > 0);

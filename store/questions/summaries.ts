@@ -9,8 +9,9 @@ import { startOf } from '../ledgerIndex/indexDatabase.ts';
 import { answerOnce } from './answerQuestion.ts';
 import type { FactDatabase } from './factDatabase.ts';
 import type { FactSource } from './factSource.ts';
-import { FactTable, type SourceView } from './factTable.ts';
+import { FactTable } from './factTable.ts';
 import type { OpenTable } from './joinedRows.ts';
+import type { SourceView } from './sourceTables.ts';
 
 /** An answer without its rows, except for its first group. */
 export type Summary = Omit<TableAnswer, 'columns' | 'other'>;
@@ -38,7 +39,7 @@ export function summariseJoined(db: FactDatabase, open: OpenTable, question: Que
   return { ...counts, rows: rows.filter(({ txId }) => txId === undefined) };
 }
 
-/** Sums up a question about one table. If it was asked before, counts and sums read only the rows that have changed since. */
+/** Sums up a settled question about one table. If it was asked before, counts and sums read only the rows that have changed since. */
 export function summariseTable(db: FactDatabase, view: SourceView, question: Question): Summary {
   const { source, block, omissions } = view;
   const ask = (part: Partial<SourceView>) =>

@@ -82,7 +82,7 @@ function engineWith(writes: readonly Write[], calls: readonly object[] = []) {
     /** Each table with its columns and the answer that has all of them. */
     everything: () =>
       engine.list(extents).map(({ table: from }) => {
-        const columns = engine.columns(extents, from);
+        const columns = engine.describe(extents, from).columns;
         return [from, columns, ask({ from, show: columns.map(({ name }) => name) })] as const;
       }),
     column: (name: string, from = table('a')) => ask({ from, show: [name] }).cells.flat(),
@@ -155,7 +155,8 @@ describe('values', () => {
         ...records('a', value({ id: 'x' }), value({ id: 'y' })),
         ['licence1', value({ holder: 'x', by: 1, fee: 2, form: 3 })],
         ['licence2', value({ holder: 'x', by: 2, fee: 2, form: 3 })],
-        ['licence3', value({ [field]: 'y', minister: 1, reason: 2, until: 3 })],
+        ['licence3_special', value({ [field]: 'y', minister: 1, reason: 2, until: 3 })],
+        ['licence4_special', value({ [field]: 'z', minister: 1, reason: 2, until: 3 })],
       ]);
       const on = [{ column: 'id', equals: 'holder' }];
       const answer = ask({ joins: [{ as: 'b', table: table('licence'), on, keep: 'unmatched' }], show: ['id'] });

@@ -1,22 +1,26 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { type Question, TABLE_TYPES, type TableName } from '#ledger/questions/question.ts';
-import type {
-  DescribedColumn,
-  ListedTable,
-  PlacedTable,
-  SuggestedJoin,
-  TableAnswer,
+import {
+  type DescribedColumn,
+  type ListedTable,
+  type PlacedTable,
+  selected,
+  selectorBeside,
+  type SelectedTable,
+  type SuggestedJoin,
+  type TableAnswer,
 } from '#ledger/questions/answers.ts';
 import type { FactPage } from '#ledger/tables/ledgerFacts.ts';
 import { answerQuestion } from './answerQuestion.ts';
 import { describedColumns, listedFields } from './columnExamples.ts';
 import { FactDatabase } from './factDatabase.ts';
 import { FactSource } from './factSource.ts';
-import { FactTable, type SourceView } from './factTable.ts';
+import { FactTable } from './factTable.ts';
 import type { OpenTable } from './joinedRows.ts';
-import { MAX_NAMES } from './limits.ts';
 import type { Paging } from './paging.ts';
+import { settleQuestion } from './settleQuestion.ts';
 import { factTypeOf, type SourceExtent, sourceId } from './sourceExtent.ts';
+import { offeredTables, type SourceView } from './sourceTables.ts';
 import { summariseJoined, summariseTable, type Summary } from './summaries.ts';
 import { suggestJoins } from './suggestJoins.ts';
 import { TablesFile } from './tablesFile.ts';
@@ -41,15 +45,10 @@ export class TableEngine {
     this.#sources.delete(id);
   }
 
-  #view(extents: readonly SourceExtent[], name: PlacedTable): SourceView {
+  #view(extents: readonly SourceExtent[], name: Omit<PlacedTable, 'name'>): SourceView {
     const id = sourceId({ ...name, type: factTypeOf(name) });
-    const extent = extents.find((one) => sourceId(one) === id)!;
-    const source = this.#source(id);
-    const omissions = [
-      ...extent.omissions,
-      ...(source.lacksNames ? [{ kind: 'limit', count: MAX_NAMES } as const] : []),
-    ];
-    return { source, block: extent.block, omissions };
+    const { block, omissions, saved = [] } = extents.find((one) => sourceId(one) === id)!;
+    return { source: this.#source(id), block, omissions, saved };
   }
 
   #opener(extents: readonly SourceExtent[]): OpenTable {
@@ -60,28 +59,29 @@ export class TableEngine {
     const open = this.#opener(extents);
     return extents.flatMap(({ channel, chaincode, type }) =>
       TABLE_TYPES.filter((of) => factTypeOf({ of }) === type && isWanted(of)).flatMap((of) => {
-        const tables = [...this.#source(sourceId({ channel, chaincode, type })).tables(of)];
-        return tables.flatMap(([name, variants]) =>
-          variants.length === 0 ? [] : open({ channel, chaincode, of, name }),
-        );
+        const tables = offeredTables(this.db, this.#view(extents, { channel, chaincode, of }), of);
+        return tables.map(({ name, select }) => open({ channel, chaincode, of, name, select }));
       }),
     );
   }
 
   list(extents: readonly SourceExtent[], withFields = false): ListedTable[] {
     return this.#tables(extents).map((table) => ({
-      table: table.name,
+      ...selectorBeside(table.name),
+      isSaved: table.definition !== undefined,
       count: this.db.number(`SELECT count(*) FROM (${table.select([])})`),
-      lists: [...table.columns.values()]
-        .filter(({ type, origin }) => type === 'list' && origin === 'field')
-        .map(({ name }) => name),
+      lists: [...table.lists],
       omissions: table.omissions(),
       fields: withFields ? listedFields(table) : undefined,
     }));
   }
 
-  columns(extents: readonly SourceExtent[], table: PlacedTable): DescribedColumn[] {
-    return describedColumns(this.#opener(extents)(table));
+  describe(
+    extents: readonly SourceExtent[],
+    name: PlacedTable,
+  ): SelectedTable & { readonly columns: DescribedColumn[] } {
+    const table = this.#opener(extents)(name);
+    return { ...selectorBeside(table.name), columns: describedColumns(table) };
   }
 
   joins(extents: readonly SourceExtent[], table: PlacedTable): SuggestedJoin[] {
@@ -96,8 +96,8 @@ export class TableEngine {
 
   /** Begins a file, and returns the tables that belong in it. */
   openFile(extents: readonly SourceExtent[], path: string): PlacedTable[] {
-    const tables = this.list(extents).flatMap(({ table, lists }) =>
-      [table].concat(lists.map((list) => Object.assign({ list }, table))),
+    const tables = this.list(extents).flatMap((one) =>
+      [selected(one)].concat(one.lists.map((list) => Object.assign({ list }, selected(one)))),
     );
     this.#file = new TablesFile(path, extents);
     return tables;
@@ -112,11 +112,16 @@ export class TableEngine {
     this.#file = undefined;
   }
 
+  settle(extents: readonly SourceExtent[], question: Question): Question {
+    return settleQuestion(this.#opener(extents), question);
+  }
+
   answer(extents: readonly SourceExtent[], question: Question, paging: Paging): TableAnswer {
     return answerQuestion(this.db, this.#opener(extents), question, paging);
   }
 
-  summarise(extents: readonly SourceExtent[], question: Question): Summary {
+  summarise(extents: readonly SourceExtent[], asked: Question): Summary {
+    const question = this.settle(extents, asked);
     return (question.joins ?? []).length > 0
       ? summariseJoined(this.db, this.#opener(extents), question)
       : summariseTable(this.db, this.#view(extents, question.from as PlacedTable), question);

@@ -45,7 +45,7 @@ const NOTES = defineTexts('tablesFile', {
 const CATALOGUE = {
   ftl_notes: ['en', 'zh'],
   ftl_chaincodes: ['channel', 'chaincode', 'block'],
-  ftl_tables: ['table_name', 'channel', 'chaincode', 'rows_are', 'name', 'list', 'row_count'],
+  ftl_tables: ['table_name', 'channel', 'chaincode', 'rows_are', 'name', 'list', 'row_count', 'selector'],
   ftl_columns: ['table_name', 'column_name', 'name', 'type', 'origin'],
   ftl_omissions: ['table_name', 'channel', 'chaincode', 'kind', 'count', 'en', 'zh'],
 } as const;
@@ -131,12 +131,12 @@ export class TablesFile {
   }
 
   add(db: FactDatabase, table: FactTable): void {
-    const { channel, chaincode, of, name, list = '' } = table.name;
+    const { channel, chaincode, of, name, list = '', select } = table.name;
     const tableName = this.#names.add(this.#hasSeveralChannels ? channel : '', chaincode, name, of, list);
     const wanted = wantedColumns(table);
     const kept = wanted.toSorted((a, b) => RANKS[a.origin] - RANKS[b.origin]).slice(0, MAX_FILE_COLUMNS);
     const names = new SqlNames();
-    const nameOf = new Map(kept.map((column) => [column, names.add(column.name)]));
+    const nameOf = new Map(kept.map((column) => [column, names.add(column.label ?? column.name)]));
     const columns = wanted.filter((column) => nameOf.has(column));
     this.#create(
       tableName,
@@ -144,15 +144,15 @@ export class TablesFile {
     );
 
     const insert = this.#inserter(tableName, columns.length);
-    const select = db.sqlite.prepare(table.select(columns.map((column) => column.name)));
-    select.setReturnArrays(true);
+    const statement = db.sqlite.prepare(table.select(columns.map((column) => column.name)));
+    statement.setReturnArrays(true);
     let count = 0n;
-    for (const [, ...cells] of select.iterate() as unknown as Iterable<(string | null)[]>) {
+    for (const [, ...cells] of statement.iterate() as unknown as Iterable<(string | null)[]>) {
       insert.run(...cells.map(storedValue));
       count++;
     }
 
-    this.#list('ftl_tables', tableName, channel, chaincode, of, name, list, count);
+    this.#list('ftl_tables', tableName, channel, chaincode, of, name, list, count, JSON.stringify(select));
     columns.forEach((one) => this.#list('ftl_columns', tableName, nameOf.get(one)!, one.name, one.type, one.origin));
     const ofWidth = kept.length < wanted.length ? [{ kind: 'limit', count: MAX_FILE_COLUMNS } as const] : [];
     // The elements of a list are unknown for the same reasons as its cells, so the counts of the two must not be added.

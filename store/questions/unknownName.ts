@@ -6,6 +6,7 @@ import { QuestionRefusal } from './limits.ts';
 
 const TEXTS = defineTexts('questionNames', {
   table: ['FTL knows no such table named “{name}”.', 'FTL 不知道名为“{name}”的此类表。'],
+  selector: ['FTL knows no row that the `select` of “{name}” takes.', 'FTL 不知道有任何行符合“{name}”的 `select`。'],
   list: ['FTL knows no list “{name}” in this table.', 'FTL 不知道此表中有列表“{name}”。'],
   column: ['FTL knows no column “{name}” here.', 'FTL 不知道此处有列“{name}”。'],
   join: ['No earlier join with columns is named “{name}”.', '前面没有名为“{name}”且带有列的关联。'],
@@ -16,7 +17,7 @@ const MAX_NAMED = 40;
 
 /** A name that matches nothing is refused, because as an empty table or column it would accuse every row. */
 export function unknownName(
-  what: 'table' | 'list' | 'column' | 'join',
+  what: 'table' | 'selector' | 'list' | 'column' | 'join',
   name: string,
   known: readonly string[],
   omissions: readonly Omission[] = [],

@@ -23,6 +23,7 @@ class Numbers {
 export class VersionChain {
   readonly #lastRows = new Numbers();
   readonly #laterRows = new Numbers();
+  readonly #valueRows = new Numbers();
   readonly #variants = new Numbers();
   #rows = 0;
 
@@ -53,10 +54,18 @@ export class VersionChain {
     return this.#variants.get(keyId);
   }
 
-  add(keyId: number, variant: number): void {
+  /** The row of the key's last version with a value, or else of its first deletion. 0 for a new key. */
+  valueRowOf(keyId: number): number {
+    return this.#valueRows.get(keyId);
+  }
+
+  add(keyId: number, variant: number, isDeletion: boolean): void {
     const earlier = this.lastOf(keyId);
     this.#lastRows.set(keyId, ++this.#rows);
     this.#variants.set(keyId, variant);
+    if (!isDeletion || earlier === 0) {
+      this.#valueRows.set(keyId, this.#rows);
+    }
     if (earlier > 0) {
       this.#laterRows.set(earlier, this.#rows);
     }

@@ -77,14 +77,19 @@ export function tablesCommand(): Command {
           return;
         }
         const named = items.filter(({ table }) => table.name === name).slice(0, 1);
-        const { table, columns } = await ask(listColumns, {
+        const { table, select, columns } = await ask(listColumns, {
           channel,
           chaincode,
           name,
           list,
           of: of ?? named[0]?.table.of ?? 'records',
         });
-        const described = { table, columns, joins: (await ask(suggestJoins, table)).items };
+        const described = {
+          table,
+          select,
+          columns,
+          joins: (await ask(suggestJoins, { ...table, select: JSON.stringify(select) })).items,
+        };
         await printParts([json ? `${terminalJson(described)}\n` : drawColumns(described)]);
         process.stderr.write(tableWarnings(named));
       });

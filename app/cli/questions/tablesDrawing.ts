@@ -1,6 +1,7 @@
 import { terminalJson, terminalTexts } from '#base/terminalText.ts';
-import type { ListedTable, PlacedTable, SuggestedJoin, TableColumn } from '#ledger/questions/answers.ts';
+import type { ListedTable, SelectedTable, SuggestedJoin, TableColumn } from '#ledger/questions/answers.ts';
 import { columnText } from '#ledger/questions/questionText.ts';
+import { selectorText } from '#ledger/questions/selectorText.ts';
 import { omissionText } from '#ledger/tables/omissionText.ts';
 import { english } from '#trace/texts/render.ts';
 import { textTable } from '../terminal/textTable.ts';
@@ -28,20 +29,21 @@ export function tableWarnings(tables: readonly ListedTable[]): string {
   return linesOf([...new Set(warnings)]);
 }
 
-interface DescribedTable {
-  readonly table: PlacedTable;
+interface DescribedTable extends SelectedTable {
   readonly columns: readonly TableColumn[];
   readonly joins: readonly SuggestedJoin[];
 }
 
 /** The table and its joins are printed as JSON, so that they can be copied into a question. */
-export function drawColumns({ table, columns, joins }: DescribedTable): string {
-  const rows = columns.map(({ name, type }) => {
-    const label = english(columnText(name));
-    return [name, type, label === name ? '' : label];
+export function drawColumns({ table, select, columns, joins }: DescribedTable): string {
+  const rows = columns.map(({ name, label, type }) => {
+    const meaning = english(columnText(name));
+    return [label ?? name, type, meaning === (label ?? name) ? '' : meaning];
   });
+  const definition = selectorText({ ...table, select });
   return [
-    `${terminalJson({ from: table })}\n`,
+    `${terminalJson({ from: definition === null ? table : { ...table, select } })}\n`,
+    definition === null ? '' : linesOf([english(definition)]),
     textTable(terminalTexts([['column', 'type', 'meaning'], ...rows])),
     joins.length === 0 ? '' : '\nSuggested joins, guessed from matching values:\n',
     ...joins.map(

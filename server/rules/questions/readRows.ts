@@ -8,7 +8,7 @@ import { canonical } from '#ledger/questions/values.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Principal } from '../../http/principal.ts';
 import { ApiProblem } from '../../http/problems.ts';
-import { answerQuestion, type QuestionContext } from '../../questions/askTables.ts';
+import { answerQuestion, type QuestionContext, settledQuestion } from '../../questions/askTables.ts';
 import type { QuestionAnswer } from '../../questions/schemas.ts';
 
 export const MAX_WATCHED_ROWS = 10_000;
@@ -61,13 +61,14 @@ function namedRows({ columns, rows }: QuestionAnswer): Map<string, AnswerRow> {
 }
 
 /** Waits until the ledger is read to its end, because the rows of unread blocks would later seem new. @throws ApiProblem */
-export async function readRows(context: QuestionContext, principal: Principal, question: Question): Promise<Reading> {
+export async function readRows(context: QuestionContext, principal: Principal, written: Question): Promise<Reading> {
+  const question = await settledQuestion(context, principal, written);
   const { sort: _sort, ...unsorted } = question;
   const joined = joinedColumns(question);
   const asked = isGrouped(question) ? unsorted : { ...unsorted, show: [...identifying(question.from), ...joined] };
   const ask = (one: Question) => answerQuestion(context, principal, one, { limit: MAX_WATCHED_ROWS, offset: 0 }, true);
   const current = await ask(asked);
-  const { blocks, omissions, question: placed } = current;
+  const { blocks, omissions } = current;
   // On a busy network, logs nearly always show a block that is not collected yet. The answer after the last collected block is not in doubt.
   const pinned = atAnswersBlock(asked, blocks);
   const answer = pinned !== asked && omissions.some(({ kind }) => kind === 'blocks') ? await ask(pinned) : current;
@@ -81,7 +82,7 @@ export async function readRows(context: QuestionContext, principal: Principal, q
   const doubtful =
     undecided?.count === cannotTell && isDeepStrictEqual(undecided.blocks, blocks) ? namedRows(undecided) : null;
   return {
-    question: { ...question, from: placed.from, ...(placed.joins && { joins: placed.joins }) },
+    question,
     blocks,
     cannotTell,
     undecidedGroups,

@@ -46,7 +46,7 @@ it.each([
   ...[
     `${QUESTIONS.MAX_QUESTION_MS / 1000} seconds`,
     `${QUESTIONS.MAX_DATABASE_MB} MB`,
-    ...[QUESTIONS.MAX_ROWS, QUESTIONS.MAX_EXPORTED_ROWS, QUESTIONS.MAX_COLUMNS, QUESTIONS.MAX_NAMES].map(number),
+    ...[QUESTIONS.MAX_ROWS, QUESTIONS.MAX_EXPORTED_ROWS, QUESTIONS.MAX_COLUMNS].map(number),
   ].map((limit) => ['docs/reference/questions.md', `| ${limit}`]),
   ...TRANSACTION_ATTRIBUTES.map(({ txId, channel }) => [
     'docs/reference/opentelemetry.md',

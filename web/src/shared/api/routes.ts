@@ -103,6 +103,8 @@ export const ROUTES = {
   listSavedQuestions: { path: '/api/v1/saved-questions' },
   saveQuestion: { path: '/api/v1/saved-questions', method: 'POST' },
   removeSavedQuestion: { path: '/api/v1/saved-questions/removals', method: 'POST' },
+  listSavedTables: { path: '/api/v1/saved-tables' },
+  saveTables: { path: '/api/v1/saved-tables', method: 'POST' },
   listRules: { path: '/api/v1/rules' },
   previewRule: { path: '/api/v1/rules/preview' },
   addRule: { path: '/api/v1/rules', method: 'POST' },
