@@ -7,6 +7,7 @@ import { questionPath } from '#trace/pagePaths.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import type { Tile, TileFigure } from '../../../server/dashboard/schemas.ts';
 import { useSavedQuestions } from '../shared/api/savedQuestions.ts';
+import { useGivenNames } from '../shared/contents/useGivenNames.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { userText } from '../shared/model/userText.ts';
 import { Doubts } from '../shared/parts/doubts.tsx';
@@ -66,11 +67,12 @@ function QuestionTile({
   readonly period: Period;
 }) {
   const query = useTile(period, id);
+  const { shown } = useGivenNames(question);
   const tile = query.data?.items[0];
   return (
     <li>
       <h3>
-        <Link to={questionPath(question)}>{worded(messageOf(questionText(question)))}</Link>
+        <Link to={questionPath(question)}>{worded(messageOf(questionText(shown)))}</Link>
       </h3>
       {query.data === undefined ? <PendingPart query={query} paragraph={{ rows: 2 }} /> : <QueryError query={query} />}
       {query.data && tile && <TileAnswer tile={tile} before={query.data.previous} />}

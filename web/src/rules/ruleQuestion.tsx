@@ -9,6 +9,7 @@ import { questionPath } from '#trace/pagePaths.ts';
 import { renderIn } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { RuleFinding, RuleOutcome } from '../shared/api/rules.ts';
+import { useGivenNames } from '../shared/contents/useGivenNames.ts';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NamedText } from '../shared/names/namedText.tsx';
@@ -30,9 +31,10 @@ export function ruleQuestionOf(written: string): { readonly question: Question; 
 }
 
 export function RuleQuestion({ question }: { readonly question: Question }) {
+  const { shown } = useGivenNames(question);
   return (
     <p>
-      {questionRuleTexts.useText()('eachRow')} <Link to={questionPath(question)}>{worded(questionText(question))}</Link>
+      {questionRuleTexts.useText()('eachRow')} <Link to={questionPath(question)}>{worded(questionText(shown))}</Link>
     </p>
   );
 }
@@ -75,10 +77,13 @@ interface RowProps {
 /** A row that the answer has gained. FTL stores none of its values, so a row that has left is found through the answer of that time. */
 export function GainedRow({ question, answer, row: { state, isEarlier, blocks, cells, txId } }: RowProps) {
   const text = questionRuleTexts.useText();
+  const { shownColumn } = useGivenNames(question);
   const named = answer.columns.flatMap(({ column, by }, n) => {
     const cell = cells?.[n] === '' ? text('empty') : (cells?.[n] ?? text('unknownCell'));
     // The row's own transaction is a link.
-    return column === 'tx.id' && txId !== undefined ? [] : [`${worded(columnText(column, by))}: ${userText(cell)}`];
+    return column === 'tx.id' && txId !== undefined
+      ? []
+      : [`${worded(columnText(shownColumn(column), by))}: ${userText(cell)}`];
   });
   return (
     <p className="rule-facts">

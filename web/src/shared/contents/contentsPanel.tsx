@@ -14,6 +14,7 @@ import { KeyLink } from '../parts/keyLink.tsx';
 import './contentsPanel.css';
 import { AreLinked } from '../parts/nodeLink.tsx';
 import { effectTexts } from './effectTexts.ts';
+import { useArgumentNames } from './useArgumentNames.ts';
 import { useContents } from './useContents.ts';
 
 /** The number of written keys shown before "Show more", so that the graph stays close by. */
@@ -36,7 +37,7 @@ export function ContentsPanel({ trace }: { readonly trace: Trace }) {
         {isLinked && <TablesLink chaincode={contents.chaincode} />}
       </header>
       <Writes channel={trace.channel} contents={contents} />
-      <Call contents={contents} />
+      <Call trace={trace} contents={contents} />
     </section>
   );
 }
@@ -131,7 +132,8 @@ function actionOf({ value, before }: WriteProps['write']) {
   return before.value === undefined || before.value.text === value.text ? 'Write' : 'Change';
 }
 
-function Call({ contents }: { readonly contents: Effects }) {
+function Call({ trace, contents }: { readonly trace: Trace; readonly contents: Effects }) {
+  const names = useArgumentNames(trace, contents);
   const text = effectTexts.useText();
   const { arguments: given, isInit, status, message, response, event, outcome } = contents;
   return (
@@ -151,6 +153,7 @@ function Call({ contents }: { readonly contents: Effects }) {
               <ol>
                 {[...given.entries()].map(([position, value]) => (
                   <li key={position}>
+                    {names[position] !== undefined && <bdi className="muted">{userText(names[position])}: </bdi>}
                     <ContentValue value={value} />
                   </li>
                 ))}
