@@ -14,7 +14,7 @@ import { NamedText } from '../shared/names/namedText.tsx';
 import { KeyText } from '../shared/parts/keyLink.tsx';
 import { barsOf } from '../shared/model/bars.ts';
 import { ColumnMenu } from './columnMenu.tsx';
-import { columnLabel, shortKey } from './labels.ts';
+import { columnLabel, ownNameLabel, shortKey } from './labels.ts';
 import type { QuickStep } from './quickSteps.ts';
 import type { EarlierValues } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
@@ -64,7 +64,7 @@ export function AnswerTable({ question, columns, rows, otherRows, earlier, onSte
             {shown.map(([n, one]) => (
               <th key={n} scope="col" className={one.type === 'number' ? 'number' : undefined}>
                 {onStep === undefined ? (
-                  <bdi>{columnLabel(one.column, one.by)}</bdi>
+                  <bdi title={ownNameLabel(one)}>{columnLabel(one.label ?? one.column, one.by)}</bdi>
                 ) : (
                   <ColumnMenu question={question} column={one} onStep={onStep} />
                 )}

@@ -1,11 +1,12 @@
 import { Button, Checkbox } from 'antd';
-import { Link, useSearchParams } from 'react-router';
-import type { TableAnswer } from '#ledger/questions/answers.ts';
+import { Link } from 'react-router';
+import type { ListedTable, TableAnswer } from '#ledger/questions/answers.ts';
 import { atAnswersBlock } from '#ledger/questions/drillDown.ts';
-import { isGrouped, type Question } from '#ledger/questions/question.ts';
+import { isGrouped, type Question, tablesOf, withTables } from '#ledger/questions/question.ts';
 import { answerCaveats, questionText, rowText } from '#ledger/questions/questionText.ts';
 import { questionPath } from '#trace/pagePaths.ts';
 import { addressOf } from '../shared/api/client.ts';
+import { useGivenNames } from '../shared/contents/useGivenNames.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NamedText } from '../shared/names/namedText.tsx';
 import { PendingPart, QueryError } from '../shared/parts/inlineError.tsx';
@@ -16,24 +17,32 @@ import { worded } from './labels.ts';
 import type { QuickStep } from './quickSteps.ts';
 import { SaveButton } from './savedQuestions.tsx';
 import { StartingPoints } from './startingPoints.tsx';
-import { PAGE, useAnswer, useEarlierValues } from './tableQueries.ts';
+import { listedAs } from './tableIdentity.ts';
+import { PAGE, useEarlierValues } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
+import type { useAskedAnswer } from './useAskedAnswer.ts';
 
 /** The question in words, and its answer. An earlier answer never stays under a new question, where it would be misread. */
 export function AnswerView({
   question,
+  asked: { query, offset, isLatest, isLive, settled },
+  tables,
   onStep,
 }: {
   readonly question: Question;
+  readonly asked: ReturnType<typeof useAskedAnswer>;
+  readonly tables: readonly ListedTable[];
   readonly onStep: (step: QuickStep) => void;
 }) {
   const text = tablesTexts.useText();
-  const [params] = useSearchParams();
   const put = usePutAddress('push');
-  const offset = Math.max(0, Math.trunc(Number(params.get('offset')))) || 0;
-  const isLatest = question.block === undefined && question.time === undefined;
-  const isLive = isLatest && params.get('live') === 'true';
-  const query = useAnswer(question, offset, isLive);
+  // An address can have the name that a table had before its saved definition was removed.
+  const { shown } = useGivenNames(
+    withTables(question, (table, n) => {
+      const own = tablesOf(settled)[n]!;
+      return { ...table, select: own.select, name: (listedAs(tables, own)?.table ?? table).name };
+    }),
+  );
   const { data: answer } = query;
   const count = Math.max(answer?.count ?? 0, answer?.other?.count ?? 0);
   const answered = answer === undefined ? question : atAnswersBlock(answer.question, answer.blocks);
@@ -43,16 +52,16 @@ export function AnswerView({
       <div className="pad stack">
         <div className="header-line">
           <h2 aria-live="polite">
-            <NamedText text={worded(questionText(question))} />
+            <NamedText text={worded(questionText(shown))} />
           </h2>
-          <SaveButton question={question} />
-          <AlertButton question={question} />
-          <Button href={addressOf('exportQuery', { question: JSON.stringify(question) })} download>
+          <SaveButton question={question} settled={settled} />
+          <AlertButton question={settled} />
+          <Button href={addressOf('exportQuery', { question: JSON.stringify(settled) })} download>
             {text('csv')}
           </Button>
         </div>
         <p className="muted">
-          {worded(rowText(question))}{' '}
+          {worded(rowText(shown))}{' '}
           {answer?.blocks
             .map(({ channel, block }) => text('afterBlock', { channel: userText(channel), block: String(block) }))
             .join(' ')}{' '}
@@ -63,11 +72,11 @@ export function AnswerView({
           )}
         </p>
         {answer !== undefined && answer.count > 0 && !isGrouped(question) && question.undecided !== true && (
-          <StartingPoints question={answer.question} answer={answer} onStep={onStep} />
+          <StartingPoints question={settled} answer={answer} listed={listedAs(tables, settled.from)} onStep={onStep} />
         )}
         {question.undecided === true && (
           <p>
-            <Link to={questionPath({ ...question, undecided: undefined })}>{text('toAnswer')}</Link>
+            <Link to={questionPath({ ...settled, undecided: undefined })}>{text('toAnswer')}</Link>
           </p>
         )}
         {answer === undefined ? (

@@ -16,8 +16,10 @@ import {
   WordChoice,
 } from './controls.tsx';
 import { type Draft, finished, freeName, isWholeFormula, isWholeTotal, withDateFormula, withRenamed } from './draft.ts';
+import { EditButton } from './editing/editButton.tsx';
 import { givesColumns, JoinStep } from './joinStep.tsx';
 import { namedTotal } from './quickSteps.ts';
+import { hasSameDefinition, listedAs } from './tableIdentity.ts';
 import { type OfferedColumn, useColumns } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
 
@@ -48,8 +50,13 @@ const namesIn = (columns: readonly OfferedColumn[], others: readonly { readonly 
 export function Builder({
   draft,
   tables,
+  settledFrom,
   onChange,
-}: Omit<StepProps, 'columns'> & { readonly tables: readonly ListedTable[] }) {
+}: Omit<StepProps, 'columns'> & {
+  readonly tables: readonly ListedTable[];
+  /** The first table, with its selector as soon as that is known. */
+  readonly settledFrom: Draft['from'];
+}) {
   const text = tablesTexts.useText();
   const { from, block, time, joins = [], computed = [] } = draft;
   const byTable = useColumns([{ table: from }, ...joins]);
@@ -65,17 +72,21 @@ export function Builder({
   ];
   const chooseTable = (table: Draft['from']) => {
     // Records and their versions have the same fields, so the other steps stay.
-    const hasSameFields = (['channel', 'chaincode', 'name', 'list'] as const).every(
-      (part) => table[part] === from[part],
-    );
+    const hasSameFields = hasSameDefinition(table, from) && table.list === from.list;
     onChange(hasSameFields ? { ...draft, from: table } : { from: table, block, time });
   };
   const { sort } = question;
+  const isUnlisted =
+    tables.length > 0 &&
+    from.select !== undefined &&
+    from.of !== 'invalidCalls' &&
+    listedAs(tables, from) === undefined;
   return (
     <div className="question-steps">
       <Step title={text('from')}>
         <Line>
           <TableChoice label={text('table')} value={from} tables={tables} onChange={chooseTable} />
+          <EditButton table={settledFrom} />
           <MomentInput
             block={block === undefined ? null : String(block)}
             time={time ?? null}
@@ -88,6 +99,7 @@ export function Builder({
             }
           />
         </Line>
+        {isUnlisted && <small className="muted question-part">{text('unlisted')}</small>}
       </Step>
       <JoinStep draft={draft} tables={tables} columns={byTable} onChange={onChange} />
       <ComputedStep draft={draft} columns={stored} onChange={onChange} />
@@ -233,7 +245,8 @@ function GroupStep({ draft, columns, onChange }: StepProps) {
 function TotalStep({ draft, columns, onChange }: StepProps) {
   const text = tablesTexts.useText();
   const { totals = [] } = draft;
-  const named = (one: Omit<Total, 'as'>, others: readonly Total[]) => namedTotal(one, namesIn(columns, others));
+  const named = (one: Omit<Total, 'as'>, others: readonly Total[]) =>
+    namedTotal(one, namesIn(columns, others), columns);
   const replace = (n: number, ...next: [Total] | []) => {
     // Only these two steps can use a total. In the others, the same name means a column of the rows.
     const { having, sort } = withRenamed(draft, totals[n]!.as, next.find(isWholeTotal)?.as ?? '');

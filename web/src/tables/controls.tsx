@@ -1,13 +1,24 @@
 import { AutoComplete, Button, Select } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { namedKeyLabel } from '#ledger/names/withNames.ts';
-import type { ListedTable } from '#ledger/questions/answers.ts';
+import { type ListedTable, selected } from '#ledger/questions/answers.ts';
 import { type Column, isSameColumn, type TableName } from '#ledger/questions/question.ts';
 import { COMPARISONS, periodOf, typeOfValue } from '#ledger/questions/values.ts';
 import { LinkButton } from '../shared/parts/linkButton.tsx';
 import { userText } from '../shared/model/userText.ts';
 import { KeyText } from '../shared/parts/keyLink.tsx';
-import { chaincodeLabel, columnLabel, examplesLabel, hasWords, shortKey, tableLabel, valueLabel } from './labels.ts';
+import {
+  chaincodeLabel,
+  columnLabel,
+  examplesLabel,
+  fieldsLabel,
+  hasWords,
+  ownNameLabel,
+  shortKey,
+  tableLabel,
+  valueLabel,
+} from './labels.ts';
+import { listedAs, tableId } from './tableIdentity.ts';
 import { type OfferedColumn, useFrequentValues } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
 
@@ -76,15 +87,19 @@ export function WordChoice<Word extends string>({
 /** @param chosen columns that stay in the list, even if the table lacks them */
 export function columnOptions(columns: readonly OfferedColumn[], chosen: readonly Column[]): DescribedOption[] {
   const lacking = chosen.filter((one) => one !== '' && offeredAs(columns, one) === undefined);
-  return [...columns, ...lacking.map((column) => ({ column, examples: [] }))].map(({ column, examples = [] }) => ({
-    value: JSON.stringify(column),
-    label: columnLabel(column),
-    detail: examplesLabel(examples),
+  return [...columns, ...lacking.map((column): OfferedColumn => ({ column, type: 'text' }))].map((one) => ({
+    value: JSON.stringify(one.column),
+    label: columnLabel(one.label ?? one.column),
+    detail: [ownNameLabel(one), examplesLabel(one.examples ?? [])].filter(Boolean).join(' · '),
   }));
 }
 
 export const offeredAs = (columns: readonly OfferedColumn[], column: Column): OfferedColumn | undefined =>
   columns.find((one) => isSameColumn(one.column, column));
+
+/** The label of a column, with the name that users gave it. */
+export const offeredLabel = (columns: readonly OfferedColumn[], column: Column): string =>
+  columnLabel(offeredAs(columns, column)?.label ?? column);
 
 /** @param none what choosing no column means, if that is allowed */
 export function ColumnChoice({
@@ -108,8 +123,6 @@ export function ColumnChoice({
   );
 }
 
-const idOf = ({ channel, chaincode, of, name }: TableName) => JSON.stringify({ channel, chaincode, of, name });
-
 export function TableChoice({
   label,
   value,
@@ -118,19 +131,17 @@ export function TableChoice({
 }: Control<TableName> & { readonly tables: readonly ListedTable[] }) {
   const text = tablesTexts.useText();
   const { list = '', ...whole } = value;
-  // An address may leave out the channel.
-  const listed = tables.find(
-    ({ table }) => idOf(table) === idOf({ ...whole, channel: whole.channel ?? table.channel }),
-  );
+  const listed = listedAs(tables, whole);
+  const listName = (field: string) => userText(listed?.fields?.find(({ name }) => name === field)?.label ?? field);
   const lists = [...new Set(['', ...(listed?.lists ?? []), list])];
   const options = Array.from(
     Map.groupBy(tables, ({ table }) => chaincodeLabel(table)),
     ([chaincode, own]) => ({
       label: chaincode,
-      options: own.map(({ table, fields = [] }) => ({
-        value: idOf(table),
-        label: tableLabel(table),
-        detail: `${chaincode}: ${userText(fields.map(({ name }) => name).join(', '))}`,
+      options: own.map((one) => ({
+        value: tableId(selected(one)),
+        label: tableLabel(one.table),
+        detail: `${chaincode}: ${fieldsLabel(one)}`,
       })),
     }),
   );
@@ -141,17 +152,17 @@ export function TableChoice({
         className="question-name"
         aria-label={label}
         placeholder={label}
-        value={value.chaincode === '' ? null : idOf(listed?.table ?? whole)}
-        labelRender={() => tableLabel(whole)}
+        value={value.chaincode === '' ? null : tableId(listed === undefined ? whole : selected(listed))}
+        labelRender={() => tableLabel(listed?.table ?? whole)}
         options={options}
-        onChange={(chosen: string) => onChange(JSON.parse(chosen) as TableName)}
+        onChange={(chosen: string) => onChange(tables.map(selected).find((one) => tableId(one) === chosen)!)}
       />
       {lists.length > 1 && (
         <WordChoice
           label={text('list')}
           value={list}
           words={lists}
-          textOf={(one) => (one === '' ? text('noList') : text('elementsOf', { list: userText(one) }))}
+          textOf={(one) => (one === '' ? text('noList') : text('elementsOf', { list: listName(one) }))}
           onChange={(one) => onChange({ ...whole, ...(one !== '' && { list: one }) })}
         />
       )}

@@ -9,6 +9,7 @@ import {
   Question,
   type Total,
 } from '#ledger/questions/question.ts';
+import { isSameTable } from './tableIdentity.ts';
 
 /** A question as the builder holds it. An empty text stands for a column or a value that is not chosen yet. */
 export type Draft = Question;
@@ -26,10 +27,10 @@ export const isWholeJoin = ({ on }: Join): boolean => on.some(isWholePair);
 
 type Link = Pick<Join, 'table' | 'on'>;
 
-const linkText = ({ table: { channel, chaincode, of, name, list }, on }: Link): string =>
-  JSON.stringify([channel, chaincode, of, name, list, on.map(({ column, equals }) => [column, equals])]);
+const linkText = ({ table, on }: Link): string =>
+  JSON.stringify([table.list, on.map(({ column, equals }) => [column, equals])]);
 
-export const isSameJoin = (a: Link, b: Link): boolean => linkText(a) === linkText(b);
+export const isSameJoin = (a: Link, b: Link): boolean => isSameTable(a.table, b.table) && linkText(a) === linkText(b);
 
 /** One date minus another is no number, but whoever writes it means the days between them. */
 export function withDateFormula(one: Computed, isDate: (column: Column) => boolean): Computed {
@@ -102,7 +103,7 @@ export const withRenamed = (draft: Draft, earlier: string, name: string): Draft 
 export const withoutColumnsOf = (draft: Draft, join: string): Draft =>
   withColumns(draft, (column) => (Array.isArray(column) && column[0] === join ? '' : column));
 
-const MAX_NAME_LENGTH = 100;
+export const MAX_NAME_LENGTH = 100;
 
 /** The wanted name, with a number if it is taken. */
 export function freeName(wanted: string, taken: readonly Column[]): string {

@@ -1,10 +1,12 @@
 import { Button, Checkbox, Dropdown } from 'antd';
 import { useState } from 'react';
-import type { ListedTable } from '#ledger/questions/answers.ts';
+import { type ListedTable, selected } from '#ledger/questions/answers.ts';
 import type { Join, TableName } from '#ledger/questions/question.ts';
+import { definitionOf, givenName } from '#ledger/questions/savedTable.ts';
+import { useSavedTables } from '../shared/api/savedTables.ts';
 import { QueryError } from '../shared/parts/inlineError.tsx';
 import { ConditionList } from './conditionList.tsx';
-import { AddButton, ColumnChoice, Line, SELECT, Step, TableChoice, WordChoice } from './controls.tsx';
+import { AddButton, ColumnChoice, Line, offeredLabel, SELECT, Step, TableChoice, WordChoice } from './controls.tsx';
 import { type Draft, freeName, isSameJoin, isWholeJoin, isWholePair, withoutColumnsOf } from './draft.ts';
 import { chaincodeLabel, columnLabel, tableLabel } from './labels.ts';
 import { type OfferedColumn, useSuggestedJoins } from './tableQueries.ts';
@@ -119,6 +121,7 @@ export function JoinStep({ draft, tables, columns, onChange }: Props) {
         <JoinMenu
           tables={[{ table: draft.from }, ...joins.filter(givesColumns)]}
           joins={joins}
+          columns={columns.flat()}
           onChoose={({ table, on }) => onChange({ ...draft, joins: [...joins, joinOf(table, on, joins)] })}
         />
       )}
@@ -130,20 +133,22 @@ export function JoinStep({ draft, tables, columns, onChange }: Props) {
 function JoinMenu({
   tables,
   joins,
+  columns,
   onChoose,
 }: {
   /** The first table, and the joined ones, whose columns can lead to a further table. */
   readonly tables: Parameters<typeof useSuggestedJoins>[0];
   readonly joins: readonly Join[];
+  readonly columns: readonly OfferedColumn[];
   readonly onChoose: (join: Pick<Join, 'table' | 'on'>) => void;
 }) {
   const text = tablesTexts.useText();
   const [isOpen, setOpen] = useState(false);
   const queries = useSuggestedJoins(tables, isOpen);
   const found = tables.flatMap(({ as }, n) =>
-    (queries[n]!.data?.items ?? []).map(({ table, on, matched, count }) => ({
+    (queries[n]!.data?.items ?? []).map(({ table, select, on, matched, count }) => ({
       from: as,
-      table,
+      table: selected({ table, select }),
       matched,
       count,
       on: on.map(({ column, equals }): Join['on'][number] => ({
@@ -153,13 +158,16 @@ function JoinMenu({
     })),
   );
   const suggested = found.filter((one) => !joins.some((join) => isSameJoin(join, one)));
+  const savedOf = useSavedTables(suggested.map(({ table }) => table));
+  const nameIn = (table: TableName, column: string) =>
+    givenName(definitionOf(savedOf(table)?.items ?? [], table), column);
   const labelOf = ({ from, table, on, matched, count }: (typeof found)[number]) =>
     text(from === undefined ? 'suggested' : 'suggestedFurther', {
       from: from ?? '',
       table: tableLabel(table),
       chaincode: chaincodeLabel(table),
-      column: on.map(({ column }) => columnLabel(column)).join(', '),
-      equals: on.map(({ equals }) => columnLabel(equals)).join(', '),
+      column: on.map(({ column }) => offeredLabel(columns, column)).join(', '),
+      equals: on.map(({ equals }) => columnLabel(nameIn(table, equals))).join(', '),
       matched,
       count,
     });

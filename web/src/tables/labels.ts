@@ -1,3 +1,4 @@
+import type { ListedTable } from '#ledger/questions/answers.ts';
 import type { Column, Group, TableName } from '#ledger/questions/question.ts';
 import { columnText, tableText } from '#ledger/questions/questionText.ts';
 import { namedKeyLabel } from '#ledger/names/withNames.ts';
@@ -6,13 +7,21 @@ import { renderIn } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { userText } from '../shared/model/userText.ts';
+import { tablesTexts } from './texts.ts';
 
 /** A text that quotes names and values from the ledger. */
 export const worded = (text: Text): string => userText(renderIn(currentLanguage(), text));
 
 export const columnLabel = (column: Column, by?: Group['by']): string => worded(columnText(column, by));
 
-export const tableLabel = (table: TableName): string => worded(tableText(table));
+/** Says what the ledger calls a column, if users gave it another name. */
+export const ownNameLabel = ({ column, label }: { readonly column: Column; readonly label?: Column | undefined }) =>
+  label === undefined ? undefined : tablesTexts.text('ownName', { name: columnLabel(column) });
+
+export const tableLabel = (table: Parameters<typeof tableText>[0]): string => worded(tableText(table));
+
+export const fieldsLabel = ({ fields = [] }: ListedTable): string =>
+  userText(fields.map(({ name, label = name }) => label).join(', '));
 
 export const chaincodeLabel = ({ chaincode, channel }: TableName): string =>
   userText([chaincode, channel].filter(Boolean).join(' · '));

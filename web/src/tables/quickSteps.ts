@@ -1,6 +1,7 @@
 import type { Column, Conditions, Group, Total } from '#ledger/questions/question.ts';
+import { offeredLabel } from './controls.tsx';
 import { type Draft, freeName } from './draft.ts';
-import { columnLabel } from './labels.ts';
+import type { OfferedColumn } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
 
 // The changes of a question that one click makes.
@@ -8,20 +9,24 @@ import { tablesTexts } from './texts.ts';
 export type QuickStep = (draft: Draft) => Draft;
 
 /** A total is named after what it computes, so that its heading cannot become false. */
-export function namedTotal(one: Omit<Total, 'as'>, taken: readonly Column[]): Total {
+export function namedTotal(
+  one: Omit<Total, 'as'>,
+  taken: readonly Column[],
+  columns: readonly OfferedColumn[] = [],
+): Total {
   const total = tablesTexts.text(`total_${one.total}`);
-  const name = one.column ? tablesTexts.text('totalOf', { total, column: columnLabel(one.column) }) : total;
+  const name = one.column ? tablesTexts.text('totalOf', { total, column: offeredLabel(columns, one.column) }) : total;
   return { ...one, as: freeName(name, taken) };
 }
 
 /** Counts the rows, and sums a column if one is given. The largest groups come first, but periods keep their order. */
 export const totalsBy =
-  (groupBy: Group[], summed: Column | null): QuickStep =>
+  (groupBy: Group[], summed: Column | null, columns: readonly OfferedColumn[] = []): QuickStep =>
   (draft) => {
     const taken = groupBy.map(({ column }) => column);
     const totals = [
       namedTotal({ total: 'count' }, taken),
-      ...(summed === null ? [] : [namedTotal({ total: 'sum', column: summed }, taken)]),
+      ...(summed === null ? [] : [namedTotal({ total: 'sum', column: summed }, taken, columns)]),
     ];
     const isRanked = groupBy.length > 0 && groupBy[0]!.by === undefined;
     const sort = isRanked ? ({ column: totals.at(-1)!.as, order: 'desc' } as const) : undefined;

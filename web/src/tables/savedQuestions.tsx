@@ -4,25 +4,34 @@ import type { Question } from '#ledger/questions/question.ts';
 import { questionText } from '#ledger/questions/questionText.ts';
 import { questionPath } from '#trace/pagePaths.ts';
 import { useSavedQuestionChange, useSavedQuestions } from '../shared/api/savedQuestions.ts';
+import { useGivenNames } from '../shared/contents/useGivenNames.ts';
 import { InlineError, QueryError } from '../shared/parts/inlineError.tsx';
 import { keepingTexts } from './keepingTexts.ts';
 import { worded } from './labels.ts';
+import { questionId } from './tableIdentity.ts';
 import './savedQuestions.css';
 
-export function SaveButton({ question }: { readonly question: Question }) {
-  // The key keeps the refusal of one question from staying under the next.
-  return <SaveButtonOf key={JSON.stringify(question)} question={question} />;
+interface SaveProps {
+  /** As the address has it. */
+  readonly question: Question;
+  /** With the selectors of its tables, which is the form that the server keeps. */
+  readonly settled: Question;
 }
 
-function SaveButtonOf({ question }: { readonly question: Question }) {
+export function SaveButton(props: SaveProps) {
+  // The key keeps the refusal of one question from staying under the next.
+  return <SaveButtonOf key={JSON.stringify(props.question)} {...props} />;
+}
+
+function SaveButtonOf({ question, settled }: SaveProps) {
   const text = keepingTexts.useText();
   const { data: list } = useSavedQuestions();
   const save = useSavedQuestionChange('saveQuestion');
-  // The page and the server both read questions with the schema, which puts their fields into one order.
-  const isSaved = list?.items.some((one) => JSON.stringify(one.question) === JSON.stringify(question)) === true;
+  const forms = new Set([question, settled].map(questionId));
+  const isSaved = list?.items.some((one) => forms.has(questionId(one.question))) === true;
   return (
     <>
-      <Button disabled={isSaved} loading={save.isPending} onClick={() => save.mutate({ body: { question } })}>
+      <Button disabled={isSaved} loading={save.isPending} onClick={() => save.mutate({ body: { question: settled } })}>
         {text(isSaved ? 'isSaved' : 'save')}
       </Button>
       {save.isError && (
@@ -33,6 +42,8 @@ function SaveButtonOf({ question }: { readonly question: Question }) {
     </>
   );
 }
+
+const Sentence = ({ question }: { readonly question: Question }) => worded(questionText(useGivenNames(question).shown));
 
 /** The account's saved questions. Each is named by its sentence. */
 export function SavedQuestions() {
@@ -50,7 +61,7 @@ export function SavedQuestions() {
         {list.items.map(({ id, question }) => (
           <li key={id}>
             <Link id={`saved-${id}`} to={questionPath(question)}>
-              {worded(questionText(question))}
+              <Sentence question={question} />
             </Link>
             {list.maySave && (
               <Button size="small" aria-describedby={`saved-${id}`} onClick={() => remove.mutate({ body: { id } })}>

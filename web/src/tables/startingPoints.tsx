@@ -1,12 +1,11 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import type { TableAnswer } from '#ledger/questions/answers.ts';
+import type { ListedTable, TableAnswer } from '#ledger/questions/answers.ts';
 import type { Column, Question } from '#ledger/questions/question.ts';
 import { suggestedTotals } from '#ledger/tables/stateSuggestions.ts';
 import { questionPath, statePath } from '#trace/pagePaths.ts';
 import '../shared/parts/chips.css';
-import { offeredAs } from './controls.tsx';
-import { columnLabel } from './labels.ts';
+import { offeredAs, offeredLabel } from './controls.tsx';
 import { changeIs, fieldChanged, narrowedTo, type QuickStep, totalsBy } from './quickSteps.ts';
 import { useColumns } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
@@ -19,6 +18,8 @@ interface Props {
   /** It lists rows, and its table names its channel. */
   readonly question: Question;
   readonly answer: TableAnswer;
+  /** Its table, if the list has it. */
+  readonly listed: ListedTable | undefined;
   readonly onStep: (step: QuickStep) => void;
 }
 
@@ -35,7 +36,7 @@ function suggestionsOf({ columns, rows, count }: TableAnswer, fields: readonly s
 }
 
 /** The most common next steps for a list of rows, each with one click. */
-export function StartingPoints({ question, answer, onStep }: Props) {
+export function StartingPoints({ question, answer, listed, onStep }: Props) {
   const text = tablesTexts.useText();
   const { from, block, time } = question;
   const [offered = []] = useColumns([{ table: from }]);
@@ -53,19 +54,22 @@ export function StartingPoints({ question, answer, onStep }: Props) {
       <bdi>{label}</bdi>
     </button>
   );
-  const groupChip = (column: Column) => chip(columnLabel(column), totalsBy([{ column }], summed), String(column));
+  const groupChip = (column: Column) =>
+    chip(offeredLabel(offered, column), totalsBy([{ column }], summed, offered), String(column));
+  // The life cycle knows only the kinds of records that FTL suggests.
+  const kind = listed?.isSaved === false ? listed.table.name : undefined;
   const otherOf = from.of === 'records' ? 'versions' : 'records';
   return (
     <div className="starting-points">
-      <Chips title={summed === null ? text('countBy') : text('sumBy', { column: columnLabel(summed) })}>
+      <Chips title={summed === null ? text('countBy') : text('sumBy', { column: offeredLabel(offered, summed) })}>
         {groupBy.map(groupChip)}
         {from.of !== 'records' && (
           <>
             {['tx.signer', 'tx.organization'].map(groupChip)}
-            {chip(text('month'), totalsBy([{ column: 'tx.time', by: 'month' }], summed))}
+            {chip(text('month'), totalsBy([{ column: 'tx.time', by: 'month' }], summed, offered))}
           </>
         )}
-        {chip(text('oneTotal'), totalsBy([], summed))}
+        {chip(text('oneTotal'), totalsBy([], summed, offered))}
       </Chips>
       {from.of === 'versions' && (
         <>
@@ -76,7 +80,7 @@ export function StartingPoints({ question, answer, onStep }: Props) {
             {fields
               .filter((field) => offeredAs(offered, `before.${field}`) !== undefined)
               .slice(0, OFFERED_FIELDS)
-              .map((field) => chip(columnLabel(field), narrowedTo(fieldChanged(field))))}
+              .map((field) => chip(offeredLabel(offered, field), narrowedTo(fieldChanged(field))))}
           </Chips>
         </>
       )}
@@ -86,7 +90,7 @@ export function StartingPoints({ question, answer, onStep }: Props) {
           <Link
             to={statePath(
               { channel: from.channel!, chaincode: from.chaincode },
-              { view: 'life-cycle', kind: from.name, block: block?.toString(), time },
+              { view: 'life-cycle', kind, block: block?.toString(), time },
             )}
           >
             {text('lifeCycle')}

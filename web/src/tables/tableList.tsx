@@ -1,13 +1,16 @@
 import { Button, Input } from 'antd';
 import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import type { ListedTable } from '#ledger/questions/answers.ts';
-import { TABLE_TYPES, type TableName } from '#ledger/questions/question.ts';
+import { type ListedTable, selected } from '#ledger/questions/answers.ts';
+import { TABLE_TYPES } from '#ledger/questions/question.ts';
 import { questionPath } from '#trace/pagePaths.ts';
 import { addressOf } from '../shared/api/client.ts';
 import { Omissions } from '../shared/contents/omissions.tsx';
 import { userText } from '../shared/model/userText.ts';
-import { chaincodeLabel, examplesLabel, hasWords } from './labels.ts';
+import { EditButton } from './editing/editButton.tsx';
+import { editingTexts } from './editing/texts.ts';
+import { chaincodeLabel, examplesLabel, hasWords, ownNameLabel } from './labels.ts';
+import { listedAs, tableId } from './tableIdentity.ts';
 import { tablesTexts } from './texts.ts';
 
 /** The versions of a kind of record are listed beside its records. */
@@ -15,7 +18,8 @@ const LISTED_TYPES = TABLE_TYPES.filter((of) => of !== 'versions');
 
 type Field = NonNullable<ListedTable['fields']>[number];
 
-const fieldText = ({ name, examples }: Field): string => `${userText(name)} ${examplesLabel(examples)}`;
+const fieldText = ({ name, label = '', examples }: Field): string =>
+  `${userText(`${label} ${name}`)} ${examplesLabel(examples)}`;
 
 const searchedText = ({ table, fields = [] }: ListedTable): string =>
   [chaincodeLabel(table), table.name, ...fields.map(fieldText)].join(' ');
@@ -76,9 +80,9 @@ function Chaincodes({ tables, typed }: { readonly tables: readonly ListedTable[]
                 .filter(({ table }) => table.of === of)
                 .map((one) => (
                   <TableEntry
-                    key={one.table.name}
+                    key={tableId(selected(one))}
                     listed={one}
-                    versions={of === 'records' ? own.find(({ table }) => isVersionsOf(table, one.table)) : undefined}
+                    versions={of === 'records' ? listedAs(own, { ...selected(one), of: 'versions' }) : undefined}
                     typed={typed}
                   />
                 ))}
@@ -90,13 +94,11 @@ function Chaincodes({ tables, typed }: { readonly tables: readonly ListedTable[]
   );
 }
 
-const isVersionsOf = (table: TableName, { name }: TableName): boolean => table.of === 'versions' && table.name === name;
-
 const SHOWN_FIELDS = 10;
 const SHOWN_EXAMPLES = 2;
 
 function TableEntry({
-  listed: { table, count, omissions, fields },
+  listed,
   versions,
   typed,
 }: {
@@ -105,6 +107,8 @@ function TableEntry({
   readonly typed: string;
 }) {
   const text = tablesTexts.useText();
+  const { count, omissions, fields, isSaved } = listed;
+  const table = selected(listed);
   const isFound = (words: string) => typed !== '' && typed.split(/\s+/).some((word) => hasWords(words, word));
   const all = fields ?? [];
   const shown = all.filter((field, n) => n < SHOWN_FIELDS || isFound(fieldText(field)));
@@ -117,13 +121,21 @@ function TableEntry({
         {text('rowCount', { count })} {omissions.length > 0 && <span className="answer-mark">{text('partial')}</span>}
       </span>{' '}
       {versions !== undefined && (
-        <Link to={questionPath({ from: versions.table })}>{text('versionCount', { count: versions.count })}</Link>
+        <Link to={questionPath({ from: selected(versions) })}>{text('versionCount', { count: versions.count })}</Link>
+      )}{' '}
+      {table.of !== 'invalidCalls' && (
+        <span className="table-origin" data-saved={isSaved}>
+          <small>{editingTexts.text(isSaved ? 'isSaved' : 'isSuggested')}</small>
+          <EditButton table={table} isInList />
+        </span>
       )}
       <dl>
         {shown.map((field) => (
           <div key={field.name} data-found={isFound(fieldText(field))}>
             <dt>
-              <bdi>{userText(field.name)}</bdi>
+              <bdi title={ownNameLabel({ column: field.name, label: field.label })}>
+                {userText(field.label ?? field.name)}
+              </bdi>
             </dt>
             <dd>
               {examplesLabel(field.examples.filter((one, n) => n < SHOWN_EXAMPLES || isFound(examplesLabel([one]))))}

@@ -1,9 +1,17 @@
 import { queryOptions, useQueries } from '@tanstack/react-query';
-import type { ColumnType, SuggestedJoin, TableAnswer, TableColumn } from '#ledger/questions/answers.ts';
+import type {
+  ColumnType,
+  DescribedColumn,
+  SuggestedJoin,
+  TableAnswer,
+  TableColumn,
+} from '#ledger/questions/answers.ts';
 import { type Column, isGrouped, type Question, type TableName } from '#ledger/questions/question.ts';
 import { type ApiError, ask } from '../shared/api/client.ts';
 import { useApi } from '../shared/api/useApi.ts';
 import type { Omission } from '#ledger/tables/omission.ts';
+import type { Answer } from '../shared/api/types.ts';
+import { tableParameters } from './tableIdentity.ts';
 
 export const PAGE = 100;
 const FREQUENT_VALUES = 1000;
@@ -14,6 +22,8 @@ export const INDEXING_POLL_MS = 1000;
 /** A column that a step can use. */
 export interface OfferedColumn {
   readonly column: Column;
+  /** The column under the name that users gave it. */
+  readonly label?: Column | undefined;
   readonly type: ColumnType;
   readonly origin?: TableColumn['origin'];
   readonly examples?: readonly string[];
@@ -40,30 +50,36 @@ export const useSuggestedJoins = (
     queries: tables.map(({ table, as }) =>
       queryOptions<{ items: SuggestedJoin[] }, ApiError>({
         queryKey: ['tableJoins', table, as],
-        queryFn: () => ask('suggestJoins', table),
+        queryFn: () => ask('suggestJoins', tableParameters(table)),
         enabled,
       }),
     ),
   });
 
+export const columnsQuery = (table: TableName, as?: string) =>
+  queryOptions<Answer<'listColumns'>, ApiError>({
+    queryKey: ['tableColumns', table, as],
+    queryFn: () => ask('listColumns', tableParameters(table)),
+    enabled: table.chaincode !== '',
+  });
+
+/** @param as the name of the table's join */
+export function offeredColumns(table: TableName, columns: readonly DescribedColumn[], as?: string): OfferedColumn[] {
+  const columnOf = (name: string): Column => (as === undefined ? name : [as, name]);
+  return columns.map(({ name, label, type, origin, examples }) => ({
+    column: columnOf(name),
+    label: label === undefined ? undefined : columnOf(label),
+    type,
+    origin,
+    examples,
+    source: { table, name },
+  }));
+}
+
 /** The columns of each table. A table has none until they have arrived. */
 export function useColumns(tables: readonly { readonly table: TableName; readonly as?: string }[]): OfferedColumn[][] {
-  const answers = useQueries({
-    queries: tables.map(({ table, as }) => ({
-      queryKey: ['tableColumns', table, as],
-      queryFn: () => ask('listColumns', table),
-      enabled: table.chaincode !== '',
-    })),
-  });
-  return tables.map(({ table, as }, n) =>
-    (answers[n]?.data?.columns ?? []).map(({ name, type, origin, examples }) => ({
-      column: as === undefined ? name : [as, name],
-      type,
-      origin,
-      examples,
-      source: { table, name },
-    })),
-  );
+  const answers = useQueries({ queries: tables.map(({ table, as }) => columnsQuery(table, as)) });
+  return tables.map(({ table, as }, n) => offeredColumns(table, answers[n]?.data?.columns ?? [], as));
 }
 
 export function useFrequentValues(source: OfferedColumn['source'], enabled: boolean): string[] {

@@ -3,7 +3,9 @@ import { useRef, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { Question } from '#ledger/questions/question.ts';
 import { questionPath } from '#trace/pagePaths.ts';
+import type { Omission } from '#ledger/tables/omission.ts';
 import { NoValues } from '../shared/contents/noValues.tsx';
+import { Omissions } from '../shared/contents/omissions.tsx';
 import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
 import { PendingPart, QueryError } from '../shared/parts/inlineError.tsx';
 import { usePageTitle } from '../shared/parts/usePageTitle.ts';
@@ -12,12 +14,15 @@ import { useSession } from '../shared/session/useSession.ts';
 import { AnswerView } from './answerView.tsx';
 import { Builder } from './builder.tsx';
 import { type Draft, finished, isUnfinished, readQuestion } from './draft.ts';
+import { TableEditing } from './editing/tableEditing.tsx';
 import { Differences, FormerAddress } from './formerAddresses/formerAddress.tsx';
 import type { QuickStep } from './quickSteps.ts';
 import { SavedQuestions } from './savedQuestions.tsx';
+import { withSelectors } from './tableIdentity.ts';
 import { TableList } from './tableList.tsx';
 import { useTables } from './tableQueries.ts';
 import { tablesTexts } from './texts.ts';
+import { useAskedAnswer } from './useAskedAnswer.ts';
 import './tables.css';
 
 /** `/tables?question=…`: a question about the tables of chaincodes, or the list of these tables. */
@@ -28,13 +33,25 @@ export function TablesPage() {
     return <PendingPart query={session} className="panel pad" />;
   }
   // Nothing is requested without the right, because each refusal would be an entry in the audit trail.
-  return session.data.contents ? <Tables /> : <NoValues reason="no_right" />;
+  return session.data.contents ? <EditableTables /> : <NoValues reason="no_right" />;
 }
 
-function Tables() {
+interface ListProps {
+  readonly list: ReturnType<typeof useTables>;
+}
+
+function EditableTables() {
+  const list = useTables();
+  return (
+    <TableEditing tables={list.data?.items ?? []}>
+      <Tables list={list} />
+    </TableEditing>
+  );
+}
+
+function Tables({ list }: ListProps) {
   const text = tablesTexts.useText();
   const [params] = useSearchParams();
-  const list = useTables();
   const written = params.get('question');
   const question = written === null ? undefined : readQuestion(written);
   const former = params.get('former');
@@ -69,21 +86,34 @@ function Tables() {
       ) : (
         <TableList tables={list.data.items} />
       )}
-      {list.data?.items.length === 0 && <NoValues reason="not_stored" />}
+      {list.data?.items.length === 0 && <NoTables reasons={list.data.whyEmpty ?? []} />}
     </div>
   );
 }
 
+function NoTables({ reasons }: { readonly reasons: readonly Omission[] }) {
+  const text = tablesTexts.useText();
+  const others = reasons.filter(({ kind }) => kind !== 'contents');
+  const lacksContents = others.length < reasons.length;
+  return (
+    <>
+      {lacksContents && <NoValues reason="not_stored" />}
+      {(!lacksContents || others.length > 0) && (
+        <section className="panel pad stack">
+          <p>{text(reasons.length === 0 ? 'noTables' : 'noKnownTables')}</p>
+          <Omissions items={others} />
+        </section>
+      )}
+    </>
+  );
+}
+
 /** The address has the finished steps. The unfinished ones stay here, until the address changes to another question. */
-function QuestionView({
-  question,
-  list,
-}: {
-  readonly question: Question;
-  readonly list: ReturnType<typeof useTables>;
-}) {
+function QuestionView({ question, list }: ListProps & { readonly question: Question }) {
   const text = tablesTexts.useText();
   const put = usePutAddress('push');
+  const tables = list.data?.items ?? [];
+  const asked = useAskedAnswer(question);
   const address = JSON.stringify(question);
   // `seen` lags behind `written` until the router has followed a change.
   const fresh = { draft: question, written: address, seen: address, isRefused: false };
@@ -91,10 +121,13 @@ function QuestionView({
   if (state.seen !== address) {
     setState(state.written === address ? { ...state, seen: address } : fresh);
   }
+  // The schema also puts the fields into one order.
+  const addressOf = (one: Question) =>
+    JSON.stringify(Question.safeParse(withSelectors(one, question, asked.settled)).data) as string | undefined;
   const change = (draft: Draft) => {
-    // The schema also puts the fields into one order.
-    const { data: next } = Question.safeParse(finished({ ...draft, undecided: undefined }));
-    const written = next === undefined ? state.written : JSON.stringify(next);
+    const next = addressOf(finished({ ...draft, undecided: undefined }));
+    // Gaining a selector is no reason for another entry in the browser's history.
+    const written = next === undefined || next === addressOf(readQuestion(state.written)!) ? state.written : next;
     setState({ ...state, draft, written, isRefused: next === undefined });
     if (written !== state.written) {
       put({ question: written, offset: null, former: null });
@@ -117,10 +150,10 @@ function QuestionView({
           <Link to={questionPath()}>{text('allTables')}</Link>
         </div>
         <QueryError query={list} />
-        <Builder draft={state.draft} tables={list.data?.items ?? []} onChange={change} />
+        <Builder draft={state.draft} tables={tables} settledFrom={asked.settled.from} onChange={change} />
         {state.isRefused && <ErrorAlert>{text('tooLarge')}</ErrorAlert>}
       </section>
-      <AnswerView question={question} onStep={takeStep} />
+      <AnswerView question={question} asked={asked} tables={tables} onStep={takeStep} />
     </div>
   );
 }

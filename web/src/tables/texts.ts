@@ -38,6 +38,16 @@ export const tablesTexts = definePageTexts('tables', {
   question: ['Question', '问题'],
   from: ['Rows', '行'],
   table: ['Table', '表'],
+  unlisted: [
+    'No table in the list has this definition now. The question keeps it.',
+    '列表中现已没有采用此定义的表。此问题仍沿用该定义。',
+  ],
+  ownName: ['In the ledger: {name}', '账本中的名称：{name}'],
+  noTables: [
+    'The ledger has no records, events or calls to make a table from.',
+    '账本中没有可生成表的记录、事件或调用。',
+  ],
+  noKnownTables: ['FTL knows no tables.', 'FTL 不知道有任何表。'],
   list: ['List whose elements are the rows', '以其元素为行的列表'],
   noList: ['each as one row', '每条一行'],
   elementsOf: ['a row for each element of {list}', '{list} 的每个元素一行'],

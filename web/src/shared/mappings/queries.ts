@@ -33,10 +33,10 @@ export const useMappingPreview = ({ channel, chaincode }: AssetPlace, rules: Map
 export const useSavedLineageFields = ({ channel, chaincode }: AssetPlace) =>
   useApi(['lineageChoice', channel, chaincode], 'getLineageChoice', { channel, chaincode });
 
-/** A mapping changes the pages of assets, traces and reports, so no answer that was loaded before may be shown again. */
+/** A mapping or a table's name changes many pages, so no answer that was loaded before may be shown again. */
 const UNUSED: QueryFilters = { type: 'inactive' };
 
-export function useMappingChange<Id extends 'saveMapping' | 'removeMapping' | 'saveLineageChoice'>(
+export function useMappingChange<Id extends 'saveMapping' | 'removeMapping' | 'saveLineageChoice' | 'saveTables'>(
   id: Id,
   onChanged: (input: Input<Id>) => void,
 ) {

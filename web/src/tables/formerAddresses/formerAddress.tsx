@@ -5,6 +5,7 @@ import { omissionText } from '#ledger/tables/omissionText.ts';
 import { questionPath } from '#trace/pagePaths.ts';
 import { ContentsHint } from '../../shared/contents/contentsHint.tsx';
 import { Omissions } from '../../shared/contents/omissions.tsx';
+import { useGivenNames } from '../../shared/contents/useGivenNames.ts';
 import { useWording } from '../../shared/i18n/i18n.ts';
 import { formatCount } from '../../shared/model/countWords.ts';
 import { userText } from '../../shared/model/userText.ts';
@@ -48,7 +49,7 @@ export function FormerAddress({ address }: Props) {
         {offers.map(({ question, count }) => (
           <li key={JSON.stringify(question.from)}>
             <Link to={pathOf(question)}>
-              <NamedText text={worded(questionText(question))} isPassive />
+              <Sentence question={question} />
             </Link>{' '}
             {count !== null && <span className="muted">{text(`count_${unit}`, { count })}</span>}
           </li>
@@ -57,6 +58,10 @@ export function FormerAddress({ address }: Props) {
     </>
   );
 }
+
+const Sentence = ({ question }: { readonly question: Question }) => (
+  <NamedText text={worded(questionText(useGivenNames(question).shown))} isPassive />
+);
 
 /** Says how the questions differ from the address that led to them. Its heading is there before any answer is. */
 export function Differences({ address }: Props) {

@@ -45,7 +45,7 @@ async function wordLogic(table: TargetTable, word: string): Promise<Logic> {
   const name = nameIn(table.name, condition.path);
   let logic: Logic = null;
   if (isEventName(table.name, condition.path)) {
-    logic = 'values' in condition ? constant(condition.values.includes(folded(table.name.name))) : null;
+    logic = 'values' in condition ? constant(condition.values.includes(folded(table.ownName))) : null;
   } else if (name !== null && (ROOT.test(condition.path) || table.column(name) !== null)) {
     logic = await table.meets(name, condition);
   }

@@ -1,3 +1,4 @@
+import type { ListedTable } from '#ledger/questions/answers.ts';
 import { keyCell } from '#ledger/questions/cells.ts';
 import { type Group, Question } from '#ledger/questions/question.ts';
 import { ALL_KINDS, MAIN_KIND } from '#ledger/tables/recordKinds.ts';
@@ -5,6 +6,7 @@ import type { ColumnCondition, RowCondition } from '#ledger/tables/rowCondition.
 import { readRowFilter, type RowFilter } from '#ledger/tables/rowFilter.ts';
 import { type Expression, termsOf } from '#trace/search/expression.ts';
 import { addressOf, ask } from '../../shared/api/client.ts';
+import { listedAs } from '../tableIdentity.ts';
 import { allOf, anyOf, constant, equalsAny, type Logic, MAX_SIZE, not, only } from './logic.ts';
 import { TargetTable } from './targetTable.ts';
 import { countOf, namesIn, offersOf, type Part, type Reading, type Translation } from './translation.ts';
@@ -109,6 +111,12 @@ const pagingIn = (params: URLSearchParams): string[] =>
     ['', '0'].includes(params.get(name) ?? '') ? [] : `${name}=${params.get(name)}`,
   );
 
+/** A kind of record that users have renamed, or merged into another table. The server still knows its name. */
+async function unlistedKind(kind: ListedTable['table'], listed: readonly ListedTable[]) {
+  const { table, select } = await ask('listColumns', kind);
+  return listedAs(listed, { ...table, select }) ?? { table, select, lists: [] };
+}
+
 export async function recordsTranslation(params: URLSearchParams): Promise<Translation> {
   const selection = selectionOf(params);
   const { groupBy, sum, q } = selection;
@@ -123,16 +131,22 @@ export async function recordsTranslation(params: URLSearchParams): Promise<Trans
     matching.length > 0 ? matching.some((one) => one.name === name) : [name, ALL_KINDS].includes(state.kind ?? '');
   const { items } = await ask('listTables', { channel, chaincode });
   const names: Names = { columnOf: (name) => RECORD_COLUMNS.get(name) ?? name };
-  const readings = items
-    .filter(({ table }) => table.of === 'records' && isCovered(table.name))
-    .map(async (listed): Promise<Reading> => {
-      const table = await TargetTable.open(listed, [...namesIn(groupBy), ...namesIn(sum)]);
-      const column = table.column(names.columnOf(sort ?? 'key')!);
-      return readingOf(table, names, selection, state.block, [
-        `sort=${sort}`,
-        column === null ? null : { column, order },
-      ]);
-    });
+  const records = items.filter(({ table }) => table.of === 'records');
+  // A saved table can have records of any kind.
+  const covered = records.filter(({ table, isSaved }) => (coversAll && isSaved) || isCovered(table.name));
+  const hidden = covered.length === 0 ? kinds.find(({ name }) => name === state.kind) : undefined;
+  const tables =
+    hidden === undefined
+      ? covered
+      : [await unlistedKind({ channel, chaincode, of: 'records', name: hidden.name }, records)];
+  const readings = tables.map(async (listed): Promise<Reading> => {
+    const table = await TargetTable.open(listed, [...namesIn(groupBy), ...namesIn(sum)]);
+    const column = table.column(names.columnOf(sort ?? 'key')!);
+    return readingOf(table, names, selection, state.block, [
+      `sort=${sort}`,
+      column === null ? null : { column, order },
+    ]);
+  });
   const offered = await offersOf(await Promise.all(readings), 'records');
   return {
     ...offered,

@@ -1,5 +1,5 @@
 import { NO_CERTIFICATES } from '#ledger/names/withNames.ts';
-import type { DescribedColumn, ListedTable, PlacedTable } from '#ledger/questions/answers.ts';
+import { type DescribedColumn, type ListedTable, type PlacedTable, selected } from '#ledger/questions/answers.ts';
 import type { Comparison, Question } from '#ledger/questions/question.ts';
 import { type ColumnCondition, meetsText } from '#ledger/tables/rowCondition.ts';
 import { isKeyColumn } from '#ledger/tables/stateRow.ts';
@@ -8,6 +8,7 @@ import { compositeKey, keyParts } from '#trace/keys/keyParts.ts';
 import { periodsIn } from '#trace/search/comparedDates.ts';
 import { folded } from '#trace/search/contentsMatch.ts';
 import { ask } from '../../shared/api/client.ts';
+import { tableParameters } from '../tableIdentity.ts';
 import { allOf, anyOf, constant, equalsAny, type Logic, MAX_SIZE, only } from './logic.ts';
 
 const MAX_VALUES = 1000;
@@ -24,10 +25,19 @@ export class TargetTable {
   }
 
   /** @param names the summed and grouped fields. If one of them is inside a list, the elements of that list are the rows */
-  static async open({ table, lists }: ListedTable, names: readonly string[] = []): Promise<TargetTable> {
-    const list = lists.find((one) => names.some((name) => `${folded(name)}.`.startsWith(`${folded(one)}.`)));
-    const name = { ...table, ...(list !== undefined && { list }) };
-    return new TargetTable(name, (await ask('listColumns', name)).columns);
+  static async open(
+    listed: Pick<ListedTable, 'table' | 'select' | 'lists'>,
+    names: readonly string[] = [],
+  ): Promise<TargetTable> {
+    const list = listed.lists.find((one) => names.some((name) => `${folded(name)}.`.startsWith(`${folded(one)}.`)));
+    const name = { ...selected(listed), ...(list !== undefined && { list }) };
+    return new TargetTable(name, (await ask('listColumns', tableParameters(name))).columns);
+  }
+
+  /** The event, function or object type of its rows. Users may have given the table another name. */
+  get ownName(): string {
+    const [first, ...others] = this.name.select ?? [];
+    return (others.length === 0 ? (first?.name ?? first?.objectType) : undefined) ?? this.name.name;
   }
 
   /** The column with this very name, or else the one that has it in another case, or at the end of its path. */
@@ -111,7 +121,7 @@ export class TargetTable {
 
   #hasObjectType(types: readonly string[]): Logic {
     const keys = this.#columns.find(({ name }) => name === 'key')?.examples ?? [];
-    const isOwn = types.includes(folded(this.name.name)) && keys.some((key) => keyParts(key) !== null);
+    const isOwn = types.includes(folded(this.ownName)) && keys.some((key) => keyParts(key) !== null);
     return isOwn
       ? constant(true)
       : anyOf(types.map((type) => only({ column: 'key', is: 'startsWith', value: compositeKey(type) })));
