@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { Saved } from '../assets/answers.ts';
-import { Selector, selectorId } from '../tables/selector.ts';
+import { type Clause, type Match, Selector, selectorId } from '../tables/selector.ts';
 import { type Column, mapColumns, type Question, type TableName, withTables } from './question.ts';
 
 // Tables that users have defined or named, and the names that they gave to columns.
@@ -73,10 +73,22 @@ export function shownColumn(question: Question, savedOf: SavedTablesOf, column: 
   return [column[0], nameIn(joins.find(({ as }) => as === column[0])?.table, column[1])];
 }
 
-/** The question with the names that users gave to its tables and columns, to put it into words. */
-export function shownQuestion(question: Question, savedOf: SavedTablesOf): Question {
-  return withTables(
-    mapColumns(question, (column) => shownColumn(question, savedOf, column)),
-    (table) => ({ ...table, name: definitionOf(savedOf(table), table)?.name ?? table.name }),
-  );
+/** A table under the names that users gave to it and its columns, to put it into words. */
+export function shownTable(table: TableName, definition: TableDefinition | undefined): TableName {
+  const { name, list, select } = table;
+  const named = (column: string) => givenName(definition, column);
+  const inMatch = <Part extends Match>({ has, equals, ...match }: Part) => ({
+    ...match,
+    ...(has && { has: has.map(named) }),
+    ...(equals && { equals: equals.map(({ field, value }) => ({ field: named(field), value })) }),
+  });
+  const inClause = (clause: Clause): Clause => ({ ...inMatch(clause), except: clause.except?.map(inMatch) });
+  return { ...table, name: definition?.name ?? name, list: list && named(list), select: select?.map(inClause) };
 }
+
+/** Like `shownTable`, for a question. */
+export const shownQuestion = (question: Question, savedOf: SavedTablesOf): Question =>
+  withTables(
+    mapColumns(question, (column) => shownColumn(question, savedOf, column)),
+    (table) => shownTable(table, definitionOf(savedOf(table), table)),
+  );

@@ -109,6 +109,10 @@ function matchesOf(cluster: Kind, simple: readonly Kind[]): Match[] {
   return matches.length === 0 ? [{ prefix }] : matches.map((one) => ({ prefix, ...one }));
 }
 
+/** An exception need not repeat what its clause says. */
+const withoutPartsOf = (clause: Match, exception: Match): Match =>
+  Object.fromEntries(Object.entries(exception).filter(([part, value]) => clause[part as keyof Match] !== value));
+
 const isAskable = (select: Selector): boolean =>
   JSON.stringify(select).length <= MAX_SELECTOR_LENGTH && select.every((one) => Clause.safeParse(one).success);
 
@@ -127,7 +131,7 @@ export function selectorsOf(clusters: readonly Kind[]): {
       const caught = other === cluster ? [] : other.variants.filter((one) => verdict(match, one) !== false);
       return matches.get(other)!.filter((one) => caught.some((own) => verdict(one, own) === true) && sparesOwn(one));
     });
-    return except.length === 0 ? match : { ...match, except };
+    return except.length === 0 ? match : { ...match, except: except.map((one) => withoutPartsOf(match, one)) };
   }
 
   const all = clusters.map((cluster) => {

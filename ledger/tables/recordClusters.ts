@@ -164,8 +164,9 @@ function clusterOf(group: Variants, found: string | undefined, withPrefix: reado
   const prefix = commonPrefix(group) ?? '';
   const label = labelOf(prefix);
   const rivals = withPrefix.filter((other) => other !== group);
-  const field =
-    label !== '' && rivals.length > 0 && constantOf(group, found) === undefined ? typeFieldOf(group) : found;
+  const ofType = typeFieldOf(group);
+  const isToldByType = label !== '' && rivals.some((other) => constantOf(other, ofType) !== undefined);
+  const field = isToldByType && constantOf(group, found) === undefined ? ofType : found;
   const word = constantOf(group, field);
   const tag = word === undefined ? undefined : field;
   if (word !== undefined && (rivals.length > 0 || word.toLowerCase().startsWith(label.toLowerCase()))) {

@@ -11,7 +11,7 @@ import type { Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { type QuestionContext, summariseQuestion } from '../questions/askTables.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
-import { questionsOf } from '../savedQuestions/savedQuestions.ts';
+import { questionsOf, settledEntry } from '../savedQuestions/savedQuestions.ts';
 import { withGivenNames } from '../savedTables/namesInQuestion.ts';
 import type { DashboardPeriod, Tile, TileFigure, Tiles } from './schemas.ts';
 
@@ -49,10 +49,10 @@ export async function readTiles(context: TilesContext, principal: Principal, req
   const saved = await questionsOf(context.rules.journal, principal);
   const items: Tile[] = [];
   for (const one of saved.filter((entry) => !entry.isRemoved && (id ?? entry.id) === entry.id)) {
-    const { question } = one;
-    if (channel !== undefined && !(await isOnChannel(context.store, question.from, channel))) {
+    if (channel !== undefined && !(await isOnChannel(context.store, one.question.from, channel))) {
       continue;
     }
+    const question = await settledEntry(context, principal, one);
     const kind = kindOf(question);
     const periods = kind === 'fixed' ? [{ from, to }] : [{ from, to }, previous];
     const questions = periods.map((period) => limitedTo(question, period));

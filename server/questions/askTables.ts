@@ -122,6 +122,16 @@ export async function describeTable(context: QuestionContext, principal: Princip
   return withTables(principal, [source], {}, (engine, extents) => engine.request('describe', extents, table));
 }
 
+/** The columns of a table with a selector. None if that has never taken a row. */
+export async function columnsIfAny(context: QuestionContext, principal: Principal, name: TableName) {
+  const { table, source } = (await placed(context, [name]))[0]!;
+  return withTables(principal, [source], {}, async (engine, extents) =>
+    (await engine.request('hasRows', extents, table))
+      ? (await engine.request('describe', extents, table)).columns
+      : [],
+  );
+}
+
 export async function suggestedJoins(
   context: QuestionContext,
   principal: Principal,

@@ -1,16 +1,22 @@
 import { z } from 'zod';
-import { Question } from '#ledger/questions/question.ts';
-import { maySeeRule } from '#trace/rules/rule.ts';
+import { Question, tablesOf } from '#ledger/questions/question.ts';
+import { EVERYTHING, maySeeRule, seesTheSame } from '#trace/rules/rule.ts';
 import type { Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { Limits } from '../journal/authorLimits.ts';
 import type { Journal, Projection } from '../journal/journal.ts';
+import type { QuestionContext } from '../questions/askTables.ts';
+import { KeptQuestion } from '../questions/questionParameter.ts';
+import type { RulesContext } from '../rules/ownRules.ts';
+import { keptForm } from './keptForm.ts';
 
 /** Kinds of journal entries. Their subject is the ID of the saved question. */
 export const QUESTION_SAVED = 'question.saved';
 export const QUESTION_REMOVED = 'question.removed';
 /** Gives an owner to questions that were saved under a name only. Its subject is the ID of the account. */
 const QUESTIONS_CLAIMED = 'questions.claimed';
+/** Gives selectors to the tables of a question that was saved with their names only. */
+const QUESTION_SETTLED = 'question.settled';
 
 const Content = z.object({
   question: Question,
@@ -38,6 +44,9 @@ const SAVED_QUESTIONS: Projection<Map<string, Entry>> = {
       all.set(subject, { ...data, id: subject, savedAt: at, author: verified ? by : null, isRemoved: false });
     } else if (removed !== undefined) {
       removed.isRemoved = true;
+    } else if (kind === QUESTION_SETTLED && all.has(subject)) {
+      const entry = all.get(subject)!;
+      entry.question = Question.safeParse(content['question']).data ?? entry.question;
     } else if (kind === QUESTIONS_CLAIMED) {
       for (const claimed of Claim.safeParse(content).data?.ids.flatMap((id) => all.get(id) ?? []) ?? []) {
         claimed.owner ??= subject;
@@ -88,12 +97,34 @@ export async function questionsOf(journal: Journal, principal: Principal): Promi
       : { kind: QUESTIONS_CLAIMED, subject: accountId, content: { ids } };
   };
   if (claim() !== null) {
-    await journal.add(principal, claim).catch((error: unknown) => {
-      // A read-only store still shows the questions.
-      if (!(error instanceof ApiProblem && error.code === 'decision_not_saved')) {
-        throw error;
-      }
-    });
+    await journal.add(principal, claim).catch(unlessReadOnly);
   }
   return own;
 }
+
+/** A read-only store still shows the questions. */
+function unlessReadOnly(error: unknown): void {
+  if (!(error instanceof ApiProblem && error.code === 'decision_not_saved')) {
+    throw error;
+  }
+}
+
+/** The question of an entry. Tables that it only names get their selectors once, as soon as FTL knows them. */
+export async function settledEntry(
+  context: QuestionContext & RulesContext,
+  principal: Principal,
+  { id, question, scope }: Readonly<Entry>,
+): Promise<Question> {
+  // A selector can quote what only this account sees, and the question stays visible to it if it sees less again.
+  if (isSettled(question) || !seesTheSame(scope, principal.visibility ?? EVERYTHING)) {
+    return question;
+  }
+  const settled = KeptQuestion.safeParse(await keptForm.ask(question, principal, context)).data ?? question;
+  if (isSettled(settled)) {
+    const entry = { by: principal.name, kind: QUESTION_SETTLED, subject: id, content: { question: settled } };
+    await context.rules.journal.add(principal, () => entry).catch(unlessReadOnly);
+  }
+  return settled;
+}
+
+const isSettled = (question: Question): boolean => tablesOf(question).every(({ select }) => select !== undefined);

@@ -9,10 +9,11 @@ import type { ChaincodeChoice } from '../contents/chaincodeChannel.ts';
 import { longPart } from '../http/longPart.ts';
 import type { Principal } from '../http/principal.ts';
 import { invalidInput } from '../http/problems.ts';
-import { describeTable, type QuestionContext } from '../questions/askTables.ts';
+import { columnsIfAny, type QuestionContext } from '../questions/askTables.ts';
 
 const TEXTS = defineTexts('tableDefinitions', {
   long: ['must have at most {max} characters as JSON', '写成 JSON 后不得超过 {max} 个字符'],
+  empty: ['the table “{name}” would have no row', '表“{name}”将没有任何行'],
   unknown: [
     '“{column}” is none of the table’s fields, arguments or parts of its key',
     '“{column}”不是该表的字段、参数或键的组成部分',
@@ -26,8 +27,7 @@ export const refusal = (path: string, message: Text) => invalidInput([{ path, ..
 const columnsOfTable = longPart({
   id: 'columnsOfTable',
   long: { reads: 'ledger', module: import.meta.url },
-  read: async (table: TableName, context: QuestionContext, principal: Principal) =>
-    (await describeTable(context, principal, table)).columns,
+  read: (table: TableName, context: QuestionContext, principal: Principal) => columnsIfAny(context, principal, table),
 });
 
 /**
@@ -45,6 +45,9 @@ export async function checkDefinitions(
       throw refusal(`tables[${n}].select`, TEXTS.long({ max: MAX_SELECTOR_LENGTH }));
     }
     const columns = await columnsOfTable.ask({ ...place, of, name: tableName, select }, principal, context);
+    if (columns.length === 0) {
+      throw refusal(`tables[${n}].select`, TEXTS.empty({ name: tableName }));
+    }
     for (const [m, { column, name }] of named.entries()) {
       const origin = columns.find((one) => one.name === column)?.origin;
       const earlier = named.slice(0, m);

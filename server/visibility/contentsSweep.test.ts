@@ -68,6 +68,8 @@ const UNAFFECTED = new Set([
   'removeMapping',
   'getLineageChoice',
   'saveLineageChoice',
+  'listSavedTables',
+  'saveTables',
   'listSavedQuestions',
   'saveQuestion',
   'removeSavedQuestion',

@@ -18,6 +18,7 @@ import { FactSource } from './factSource.ts';
 import { FactTable } from './factTable.ts';
 import type { OpenTable } from './joinedRows.ts';
 import type { Paging } from './paging.ts';
+import { selectionOf } from './selection.ts';
 import { settleQuestion } from './settleQuestion.ts';
 import { factTypeOf, type SourceExtent, sourceId } from './sourceExtent.ts';
 import { offeredTables, type SourceView } from './sourceTables.ts';
@@ -74,6 +75,10 @@ export class TableEngine {
       omissions: table.omissions(),
       fields: withFields ? listedFields(table) : undefined,
     }));
+  }
+
+  hasRows(extents: readonly SourceExtent[], table: PlacedTable): boolean {
+    return selectionOf(this.db, this.#view(extents, table).source, table.of, table.select!).parts.length > 0;
   }
 
   describe(

@@ -80,6 +80,18 @@ function callsAbout(place: typeof OPEN_GOODS, word: string): Call[] {
     callOf('addRule', { name: `Lots without ${word}`, question, severity: 'info', includesPast: true }),
     callOf('saveMapping', { ...place, name: word, rules: BY_OWNER, isDefault: true }),
     callOf('saveMapping', { ...place, name: 'mistake', rules: BY_OWNER }),
+    callOf('saveTables', {
+      ...place,
+      tables: [
+        {
+          of: 'records',
+          name: word,
+          select: [{ has: [STATUS] }],
+          columns: [{ column: STATUS, name: `${word} status` }],
+        },
+      ],
+    }),
+    callOf('listSavedTables', place),
     callOf('removeMapping', { ...place, name: 'mistake' }),
     callOf('saveLineageChoice', { ...place, fields: { madeFrom: [INPUT], references: [`${word}Source`] } }),
     callOf('addRule', { name: `Changes to ${word}`, changes: place, search, severity: 'info', includesPast: true }),

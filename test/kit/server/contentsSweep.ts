@@ -194,6 +194,19 @@ function callsFor(user: User, { incident, refusals, ruleFindings }: Found): Call
     saveMapping: [word, 'mistake'].map((name) => Object.assign({ name, rules }, place)),
     removeMapping: [{ ...place, name: 'mistake' }],
     saveLineageChoice: [{ ...place, fields: { madeFrom: ['Source'], references: [word] } }],
+    saveTables: [
+      {
+        ...place,
+        tables: [
+          {
+            of: 'records',
+            name: `${word} table`,
+            select: [{ has: ['Owner'] }],
+            columns: [{ column: 'Owner', name: word }],
+          },
+        ],
+      },
+    ],
     saveQuestion: [{ question: ownedBy(word) }],
     addAcknowledgement: decisions,
     addFollowUp: decisions,
