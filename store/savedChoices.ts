@@ -121,7 +121,7 @@ function fold(entries: readonly JournalEntry[]): Map<string, SavedChoices> {
         lineage: fields === undefined ? lineage : fields && { fields, saved },
         tables: withTables(
           tables.filter(({ of, name }) => !removesTables.some((one) => one.of === of && one.name === name)),
-          added.map((one) => ({ ...one, saved })),
+          added.map((one) => Object.assign({ saved }, one)),
         ),
       });
     }

@@ -150,6 +150,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'rules',
   'savedQuestions',
   'mappings',
+  'savedTables',
   'decisions',
   'silences',
   'inbox',

@@ -155,7 +155,7 @@ export function mapColumns(question: Question, change: (column: Column) => Colum
   const inJoin = ({ table, ...join }: Join): Join => ({
     ...inPart(join),
     table,
-    on: join.on.map(({ column, equals }) => ({ column: change(column), equals: change([join.as, equals])[1]! })),
+    on: join.on.map(({ column, equals }) => ({ column: change(column), equals: change([join.as, equals])[1] })),
   });
   return {
     ...question,

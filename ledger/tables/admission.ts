@@ -13,12 +13,17 @@ export class Admission {
   readonly #sightings = new BoundedMap<string, number>(MAX_WAITING);
   #admitted = 0;
 
+  /** How many sightings the next name needs. */
+  get bar(): number {
+    return 2 ** (1 + Math.floor(this.#admitted / STEP));
+  }
+
   /** Counts a sighting of a name that has no place, and says whether it gets one now. */
   admits(name: string): boolean {
     // Two long names that begin alike are only admitted sooner.
     const id = structuredClone(name.slice(0, MAX_LENGTH));
     const sightings = (this.#sightings.get(id) ?? 0) + 1;
-    if (sightings < 2 ** (1 + Math.floor(this.#admitted / STEP))) {
+    if (sightings < this.bar) {
       this.#sightings.set(id, sightings);
       return false;
     }

@@ -40,6 +40,8 @@ export function hasOtherKeys(variant: Variant, group: Variants): boolean {
   return hasOwnWord([variant], others) || hasOwnWord(others, [variant]);
 }
 
+const isOfOnePrefix = (group: Variants) => Number(commonPrefix(group) !== undefined);
+
 /** Joins the groups of variants whose keys look the same. */
 export function joinedByKeys(groups: readonly Variant[][]): Variant[][] {
   const { plain = [], fields = [] } = Object.groupBy(groups, (group) => (hasFields(group) ? 'fields' : 'plain'));
@@ -48,7 +50,6 @@ export function joinedByKeys(groups: readonly Variant[][]): Variant[][] {
   const alikeTo = (own: Variants) =>
     byPrefix.get(own[0]!.prefix)?.find((other) => !areApart(own, withPrefix(other, own[0]!.prefix)));
   // A group with several prefixes joins no other, because these may be data, such as the names of owners.
-  const isOfOnePrefix = (group: Variants) => Number(commonPrefix(group) !== undefined);
   for (const group of fields.toSorted((a, b) => isOfOnePrefix(a) - isOfOnePrefix(b) || countOf(b) - countOf(a))) {
     const alike = isOfOnePrefix(group) ? alikeTo(group) : undefined;
     if (alike === undefined) {

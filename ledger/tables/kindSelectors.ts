@@ -97,7 +97,7 @@ function matchesOf(cluster: Kind, simple: readonly Kind[]): Match[] {
     const matches = byTag(variants, tag ?? typeFieldOf(variants, KIND_FIELD)) ?? byFields(variants, others.flat());
     return isNamedByKey(variants) || matches.length === 0
       ? [{ key: firstKey }]
-      : matches.map((one) => ({ objectType: null, ...one }));
+      : matches.map((one) => Object.assign({ objectType: null }, one));
   }
   const sharing = simple.filter((one) => commonPrefix(one.variants) === prefix);
   if (sharing.length === 1 || mainKind(sharing) === cluster) {
@@ -106,7 +106,7 @@ function matchesOf(cluster: Kind, simple: readonly Kind[]): Match[] {
   const rivals = others.filter((other) => commonPrefix(other) === prefix);
   const word = ownKeyWord(variants, rivals);
   const matches = byTag(variants, tag) ?? (word ? [{ prefix: prefix + word }] : byFields(variants, rivals.flat()));
-  return matches.length === 0 ? [{ prefix }] : matches.map((one) => ({ prefix, ...one }));
+  return matches.length === 0 ? [{ prefix }] : matches.map((one) => Object.assign({ prefix }, one));
 }
 
 /** An exception need not repeat what its clause says. */
@@ -116,6 +116,10 @@ const withoutPartsOf = (clause: Match, exception: Match): Match =>
 const isAskable = (select: Selector): boolean =>
   JSON.stringify(select).length <= MAX_SELECTOR_LENGTH && select.every((one) => Clause.safeParse(one).success);
 
+const verdict = (match: Match, variant: TableVariant) => verdictOf([match], selectable(variant));
+
+const without = (list: Match[]) => (list.length === 0 ? {} : { except: list });
+
 /** The selectors of some kinds, and the one of all other records. That is null if it is too long for a question. */
 export function selectorsOf(clusters: readonly Kind[]): {
   readonly all: Selector[];
@@ -123,7 +127,6 @@ export function selectorsOf(clusters: readonly Kind[]): {
 } {
   const simple = clusters.filter(({ variants }) => variants[0]!.objectType === null);
   const matches = new Map(clusters.map((cluster) => [cluster, matchesOf(cluster, simple)]));
-  const verdict = (match: Match, variant: TableVariant) => verdictOf([match], selectable(variant));
 
   function withExceptions(cluster: Kind, match: Match): Clause {
     const sparesOwn = (other: Match) => cluster.variants.every((one) => !one.shape || verdict(other, one) === false);
@@ -140,7 +143,6 @@ export function selectorsOf(clusters: readonly Kind[]): {
   });
   const except = [...matches.values()].flat();
   const ofKeys = except.filter(({ has, equals, value }) => (has ?? equals ?? value) === undefined);
-  const without = (list: Match[]) => (list.length === 0 ? {} : { except: list });
   // A record whose fields are unknown may be of any kind that fields define, so it is in none of them.
   const unknown =
     ofKeys.length < except.length ? [{ objectType: null, value: 'unknown', ...without(ofKeys) } as const] : [];

@@ -133,6 +133,8 @@ function byTag(groups: readonly Variants[], tag: string | undefined): Variant[][
   return Array.from(Map.groupBy(tagged, ({ id }) => id).values(), (parts) => parts.flatMap(({ own }) => own));
 }
 
+const isLabel = (part: Variants) => labelOf(part[0]!.prefix) !== part[0]!.prefix && countOf(part) > 1;
+
 /** A prefix divides records that look alike if their fields differ too, or if it is a label that several keys share. */
 function byPrefix(group: Variant[], tag: string | undefined): Variant[][] {
   const parts = [...Map.groupBy(group, ({ prefix }) => prefix).values()];
@@ -140,7 +142,6 @@ function byPrefix(group: Variant[], tag: string | undefined): Variant[][] {
     return [group];
   }
   const haveOwnShapes = new Set(group.map(({ shape }) => shape!.toSorted().join())).size === group.length;
-  const isLabel = (part: Variants) => labelOf(part[0]!.prefix) !== part[0]!.prefix && countOf(part) > 1;
   if (haveOwnShapes && countOf(group) > parts.length) {
     return parts;
   }

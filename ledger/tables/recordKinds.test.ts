@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { compositeKey } from '#trace/keys/keyParts.ts';
-import { kindLabel, MAX_KINDS, RecordKinds } from './recordKinds.ts';
+import { kindLabel, MAX_KINDS, MAX_KINDS_OF_SHAPE, RecordKinds } from './recordKinds.ts';
 import { StateRow } from './stateRow.ts';
 
 type Records = readonly (readonly [key: string, value: object | string])[];
@@ -85,7 +85,7 @@ it('limits the kinds if data is used as the names of fields or as object types',
     ...hashed(3000, (n) => ({ [`f${n}`]: 1 })),
     ...some(900, (n) => [compositeKey(`t${n % 300}x`, [`${n}`]), 'v']),
   ];
-  expect(Object.keys(kindsOf(records)).length).toBeLessThanOrEqual(MAX_KINDS + 1);
+  expect(Object.keys(kindsOf(records)).length).toBeLessThanOrEqual(MAX_KINDS + MAX_KINDS_OF_SHAPE + 1);
 });
 
 it('labels a single key without its value', () => {

@@ -3,7 +3,7 @@ import { selectorsOf, byPrecedence } from './kindSelectors.ts';
 import { type Cluster, clustersOf, OTHER } from './recordClusters.ts';
 import { RecordTallies, type Tally } from './recordTallies.ts';
 import { labelOf, objectTypeOf, prefixOf } from './recordTraits.ts';
-import { countOf, hasFields, type TableVariant } from './recordVariant.ts';
+import { countOf, firstNumberOf, hasFields, type TableVariant } from './recordVariant.ts';
 import type { Selector } from './selector.ts';
 import type { RecordKind } from './stateAnswers.ts';
 import type { StateRow } from './stateRow.ts';
@@ -15,6 +15,7 @@ export const MAIN_KIND = 'auto';
 /** The smallest kinds beyond these numbers are joined in `other`. Kinds that only their fields tell apart take no place from the others. */
 export const MAX_KINDS = 100;
 export const MAX_KINDS_OF_SHAPE = 20;
+const FIRST_KINDS = 10;
 const SHOWN_FIELDS = 3;
 
 /**
@@ -38,9 +39,14 @@ interface Found {
   readonly names: ReadonlyMap<TableVariant, string>;
 }
 
-/** Among very many kinds, a single record is none. */
-const largest = (all: readonly Cluster<Tally>[], max: number): Cluster<Tally>[] =>
-  all.length <= max ? [...all] : all.filter(({ variants }) => countOf(variants) > 1).slice(0, max);
+/** Among very many kinds, the first ones stay, and then the largest. A single record makes no further kind. */
+function keptAmong(all: readonly Cluster<Tally>[], max: number): Cluster<Tally>[] {
+  const first = all.toSorted((a, b) => firstNumberOf(a.variants) - firstNumberOf(b.variants)).slice(0, FIRST_KINDS);
+  const largest = all
+    .filter(({ variants }) => countOf(variants) > 1)
+    .toSorted((a, b) => countOf(b.variants) - countOf(a.variants));
+  return [...new Set(all.length <= max ? all : [...first, ...largest])].slice(0, max);
+}
 
 /** Finds the kinds among some records, such as a state or a recall list, without knowing the names of fields. Add all before you ask. */
 export class RecordKinds extends RecordTallies {
@@ -103,7 +109,7 @@ export class RecordKinds extends RecordTallies {
     );
     const named = all.filter(({ name }) => name !== OTHER);
     const { ofShape = [], ofKeys = [] } = Object.groupBy(named, ({ isOfShape }) => (isOfShape ? 'ofShape' : 'ofKeys'));
-    const kept = new Set([...largest(ofKeys, MAX_KINDS), ...largest(ofShape, MAX_KINDS_OF_SHAPE)]);
+    const kept = new Set([...keptAmong(ofKeys, MAX_KINDS), ...keptAmong(ofShape, MAX_KINDS_OF_SHAPE)]);
     const [unique, taken] = [new Map<Cluster<Tally>, string>(), new Set([ALL_KINDS, MAIN_KIND, ''])];
     for (const cluster of [...kept].toSorted(byPrecedence)) {
       unique.set(cluster, freeName(cluster.name, taken));
@@ -111,7 +117,7 @@ export class RecordKinds extends RecordTallies {
     }
     const rest = all.filter((one) => !kept.has(one)).flatMap(({ variants }) => variants);
     const clusters = [
-      ...all.flatMap((one) => (kept.has(one) ? { ...one, name: unique.get(one)! } : [])),
+      ...all.filter((one) => kept.has(one)).map((one) => Object.assign({}, one, { name: unique.get(one)! })),
       ...(rest.length === 0 ? [] : [{ name: OTHER, variants: rest }]),
     ];
     const names = new Map(clusters.flatMap(({ name, variants }) => variants.map((one) => [one, name] as const)));

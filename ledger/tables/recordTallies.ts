@@ -121,14 +121,15 @@ export class RecordTallies {
       const isFree = isKnown ? traits.shape === null || this.size < FREE_VARIANTS : this.#labels.size < FREE_LABELS;
       const mayWait = admitsLate && (isKnown || n === 0);
       const admission = this.#admissions[isKnown ? 'ofShapes' : 'ofLabels'];
+      const { bar } = admission;
       if (isFree || (mayWait && admission.admits(isKnown ? id : label))) {
         this.#note(!isFree || !this.#labels.has(label));
-        return { tally: this.#begin(row, traits, isFree ? 0 : 1), isFinal: n === 0 };
+        return { tally: this.#begin(row, traits, isFree ? 0 : bar - 1), isFinal: n === 0 };
       }
     }
   }
 
-  /** @param count the records that came before it was admitted, at least */
+  /** @param count the versions that came before it was admitted */
   #begin(row: StateRow, traits: Traits, count: number): Tally {
     const { key, value } = row.entry;
     const shape = traits.objectType === null ? traits.shape : (shapeOf(row)?.slice(0, MAX_FIELDS) ?? null);

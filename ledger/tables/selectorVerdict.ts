@@ -73,9 +73,11 @@ export function testsOfKey(key: string): KeyTests {
   };
 }
 
+/** A composite key begins with an escaped separator. */
+const ifComposite = (text: string) => text.startsWith('\\') && 'varies';
+
 /** For all composite keys with a common object type. @param own undefined if they have several */
 export function testsOfType(own: string | undefined): KeyTests {
-  const ifComposite = (text: string) => text.startsWith('\\') && 'varies';
   return {
     hasObjectType: (type) =>
       type !== null && (own === type || ((own ?? commonType(type)) === commonType(type) && 'varies')),

@@ -126,9 +126,7 @@ export async function describeTable(context: QuestionContext, principal: Princip
 export async function columnsIfAny(context: QuestionContext, principal: Principal, name: TableName) {
   const { table, source } = (await placed(context, [name]))[0]!;
   return withTables(principal, [source], {}, async (engine, extents) =>
-    (await engine.request('hasRows', extents, table))
-      ? (await engine.request('describe', extents, table)).columns
-      : [],
+    (await engine.request('hasRows', extents, table)) ? (await engine.request('describe', extents, table)).columns : [],
   );
 }
 

@@ -30,9 +30,10 @@ const sumOf = (name: string, column: string): Question => ({
 });
 const TILES = 'dashboard/tiles?from=2000-01-01T00:00:00Z&to=2100-01-01T00:00:00Z';
 
+const authorize = (request: { get(name: string): string | undefined }) =>
+  JSON.parse(request.get('x-user')!) as Principal;
+
 async function serve() {
-  const authorize = (request: { get(name: string): string | undefined }) =>
-    JSON.parse(request.get('x-user')!) as Principal;
   const server = await testServer({ authorize }, ledgerWithContents([1, 2, 3].map(order)));
   onTestFinished(() => server.stop());
   async function ask(path: string, body?: object, user = ANN) {

@@ -110,7 +110,7 @@ function checkChange({ tables = [], removes = [] }: TableChange, applying: Saved
     }
     return table;
   });
-  const kept: TableDefinition[] = applying.tables.filter((one) => !removed.includes(one));
+  const kept: TableDefinition[] = [...new Set(applying.tables).difference(new Set(removed))];
   for (const [n, table] of tables.entries()) {
     if (definitionOf(kept, { of: table.of, name: table.name }) !== undefined) {
       throw refusal(`tables[${n}].name`, TEXTS.sameName());

@@ -67,7 +67,7 @@ export class TableEngine {
   }
 
   list(extents: readonly SourceExtent[], withFields = false): ListedTable[] {
-    return this.#tables(extents).map((table) => ({
+    return Array.from(this.#tables(extents), (table) => ({
       ...selectorBeside(table.name),
       isSaved: table.definition !== undefined,
       count: this.db.number(`SELECT count(*) FROM (${table.select([])})`),

@@ -91,25 +91,32 @@ describe('suggested tables', () => {
   });
 });
 
-describe('a client that makes up names', () => {
-  const real = (engine: GrowingEngine) =>
-    oneByOne(engine, [
-      ...some(3, (n) => [`loan:${n}`, { bank: n, amount: 7 }]),
-      ...some(1, (n) => [compositeKey('fine', [`${n}`]), { place: n, amount: 7 }]),
-      ...some(4, (n) => [hash(`car${n}`), { make: n, seats: n, amount: 7 }]),
-    ]);
-  const junk = (prefix: string, copies: number) =>
-    some(10_000 * copies, (n) => [`${prefix}${hash(n)}`, { [`f${Math.floor(n / copies)}`]: 1 }]);
-  const inBlocks = (writes: readonly Write[], engine = new GrowingEngine()) => {
-    for (let n = 0; n < writes.length; n += 100) {
-      engine.write(...writes.slice(n, n + 100));
-    }
-    return engine;
-  };
+const real = (engine: GrowingEngine) =>
+  oneByOne(engine, [
+    ...some(3, (n) => [`loan:${n}`, { bank: n, amount: 7 }]),
+    ...some(1, (n) => [compositeKey('fine', [`${n}`]), { place: n, amount: 7 }]),
+    ...some(4, (n) => [hash(`car${n}`), { make: n, seats: n, amount: 7 }]),
+  ]);
+const junk = (prefix: string, copies: number) =>
+  some(10_000 * copies, (n) => [`${prefix}${hash(n)}`, { [`f${Math.floor(n / copies)}`]: 1 }]);
+const inBlocks = (writes: readonly Write[], engine = new GrowingEngine()) => {
+  for (let n = 0; n < writes.length; n += 100) {
+    engine.write(...writes.slice(n, n + 100));
+  }
+  return engine;
+};
 
+const call = (name: string) => ({
+  function: name,
+  arguments: [contentValue('7')],
+  event: { name, payload: MASKED },
+});
+
+describe('a client that makes up names', () => {
   it.each([
     ['in keys with a prefix', () => inBlocks(junk('note:', 1))],
     ['in keys without one', () => inBlocks(junk('', 1))],
+    ['that are each written twice', () => inBlocks(junk('', 2))],
     [
       'in one record',
       () => inBlocks(some(1, () => ['x', Object.fromEntries(junk('', 1).map((_, n) => [`f${n}`, 1]))])),
@@ -141,11 +148,6 @@ describe('a client that makes up names', () => {
   });
 
   it('hides no later function or event', () => {
-    const call = (name: string) => ({
-      function: name,
-      arguments: [contentValue('7')],
-      event: { name, payload: MASKED },
-    });
     const engine = new GrowingEngine().call(...Array.from({ length: 900 }, (_, n) => call(`f${n}`)));
     engine.call(call('Pay'), call('Pay'), call('Pay'));
     for (const of of ['calls', 'events'] as const) {
@@ -214,20 +216,16 @@ describe('saved tables', () => {
 function drawWrite(dice: Dice, progress: number): Write {
   const id = dice.below(6);
   const key = dice.pick([
-    ...[
-      `order:${id}`,
-      `order:item:${id}`,
-      `order:${'abcdef'[id]}x`,
-      `CAR${id}`,
-      `CAR_${id}`,
-      `CARRIER${id}`,
-      hash(id),
-      'CONFIG',
-    ],
-    ...[
-      `${'ghijklmnopqr'[dice.below(Math.ceil(12 * progress))]}-1`,
-      compositeKey(dice.pick(['order', 'log_1', 'log_2']), [`${id}`]),
-    ],
+    `order:${id}`,
+    `order:item:${id}`,
+    `order:${'abcdef'[id]}x`,
+    `CAR${id}`,
+    `CAR_${id}`,
+    `CARRIER${id}`,
+    hash(id),
+    'CONFIG',
+    `${'ghijklmnopqr'[dice.below(Math.ceil(12 * progress))]}-1`,
+    compositeKey(dice.pick(['order', 'log_1', 'log_2']), [`${id}`]),
   ]);
   const shapes = [
     { docType: 'car', seats: id, amount: id },
@@ -255,6 +253,7 @@ it.each(simulationSeeds(25))('never changes an answer about a block when the led
   const [dice, engine, BLOCKS] = [new Dice(seed), new GrowingEngine(), 30];
   const answered: (readonly [Question, unknown])[] = [];
   const all: Write[][] = [];
+  const refusals: string[] = [];
   for (let n = 1; n <= BLOCKS; n++) {
     all.push(Array.from({ length: 1 + dice.below(3) }, () => drawWrite(dice, n / BLOCKS)));
     const tables = engine.write(...all.at(-1)!).tables(dice.pick(['records', 'versions'] as const));
@@ -272,10 +271,11 @@ it.each(simulationSeeds(25))('never changes an answer about a block when the led
       try {
         answered.push([question, engine.ask(question)]);
       } catch (error) {
-        expect(String(error)).toMatch(/knows no column|is a list|no such table named “other”/);
+        refusals.push(String(error));
       }
     }
   }
+  expect(refusals.filter((one) => !/knows no column|is a list|no such table named “other”/.test(one))).toEqual([]);
   expect(answered.length).toBeGreaterThan(BLOCKS);
   // One engine has followed the blocks, and the other gets them all before its first question.
   const fresh = all.reduce((own, writes) => own.write(...writes), new GrowingEngine());
@@ -317,14 +317,12 @@ it.each(simulationSeeds(25))('selects the versions that a plain loop selects (se
   )) {
     const block = String(engine.write([key, value]).block);
     values.set(key, value === null ? values.get(key)! : (JSON.parse(value.text) as Record<string, unknown>));
-    drawn.forEach(([a, b, c], n) => {
-      const holds = ([, test]: (typeof parts)[number]) => test(key, values.get(key)!);
-      expected[n]!.push(...((holds(a) && !holds(b)) || holds(c) ? [block] : []));
-      if (expected[n]!.length > 0 && dice.chance(0.1)) {
-        const from = table('x', 'versions', [{ ...a[0], except: [b[0]] }, c[0]]);
-        expect([from, engine.ask({ from, show: ['tx.block'] }).cells.flat()]).toEqual([from, expected[n]]);
-      }
-    });
+    const holds = ([, test]: (typeof parts)[number]) => test(key, values.get(key)!);
+    drawn.forEach(([a, b, c], n) => expected[n]!.push(...((holds(a) && !holds(b)) || holds(c) ? [block] : [])));
+    for (const [n, [a, b, c]] of [...drawn.entries()].filter(([at]) => expected[at]!.length > 0 && dice.chance(0.1))) {
+      const from = table('x', 'versions', [{ ...a[0], except: [b[0]] }, c[0]]);
+      expect([from, engine.ask({ from, show: ['tx.block'] }).cells.flat()]).toEqual([from, expected[n]]);
+    }
   }
   expect(expected.flat().length).toBeGreaterThan(50);
 });

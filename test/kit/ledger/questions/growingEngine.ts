@@ -42,7 +42,13 @@ export class GrowingEngine {
   }
 
   #extents(block = this.block) {
-    return (['writes', 'calls'] as const).map((type) => ({ ...PLACE, type, block, omissions: [], saved: this.saved }));
+    return Array.from(['writes', 'calls'] as const, (type) => ({
+      ...PLACE,
+      type,
+      block,
+      omissions: [],
+      saved: this.saved,
+    }));
   }
 
   tables(of: TableName['of'] = 'records') {
