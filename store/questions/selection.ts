@@ -63,9 +63,10 @@ export class Selection {
   /** The SQL condition that the row `fact` has this verdict. */
   sql(db: FactDatabase, verdict: boolean | Unknown = true): string {
     const divided = [...this.#divided].flatMap(([one, { columns, hasUnknown }]) => (columns || hasUnknown ? one : []));
-    const byRow =
-      divided.length === 0 ? '' : `WHEN fact.variant IN (${numbersOf(divided)}) THEN ${db.codeSql(this.#codes)}`;
-    return `(CASE WHEN fact.variant IN (${numbersOf(this.#whole)}) THEN 1 ${byRow} ELSE 0 END) = ${VERDICTS.indexOf(verdict)}`;
+    const [isWhole, code] = [`fact.variant IN (${numbersOf(this.#whole)})`, VERDICTS.indexOf(verdict)];
+    return divided.length === 0 && verdict === true
+      ? isWhole
+      : `(CASE WHEN ${isWhole} THEN 1 WHEN fact.variant IN (${numbersOf(divided)}) THEN ${db.codeSql(this.#codes)} ELSE 0 END = ${code})`;
   }
 
   /** Follows the rows that the source has gained. */
