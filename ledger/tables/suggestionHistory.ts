@@ -4,8 +4,10 @@ import { type Selector, selectorId } from './selector.ts';
 interface Suggestions {
   /** The first block after which they held. */
   readonly block: number;
-  readonly tables: readonly SuggestedTable[];
+  tables: readonly SuggestedTable[];
 }
+
+const idOf = ({ name, select, variants }: SuggestedTable): string => JSON.stringify([name, select, variants]);
 
 /**
  * The tables that FTL suggests for a chaincode's records, after each block. More records give better suggestions, but what was suggested
@@ -31,10 +33,19 @@ export class SuggestionHistory {
     const noted = this.#noted;
     if (changes.major > noted.major || (changes.all > noted.all && revision - noted.revision >= size)) {
       this.#noted = { ...changes, revision };
-      const tables = this.kinds.tables();
-      if (JSON.stringify(tables) !== JSON.stringify(this.#history.at(-1)?.tables)) {
-        this.#history.push({ block: this.#block, tables });
-      }
+      this.#add(this.kinds.tables());
+    }
+  }
+
+  /** A table that has stayed the same is kept once, and a new order of the tables is no change. */
+  #add(found: readonly SuggestedTable[]): void {
+    const last = this.#history.at(-1);
+    const known = new Map(last?.tables.map((one) => [idOf(one), one]));
+    const tables = found.map((one) => known.get(idOf(one)) ?? one);
+    if (last !== undefined && new Set(tables).symmetricDifference(new Set(last.tables)).size === 0) {
+      last.tables = tables;
+    } else {
+      this.#history.push({ block: this.#block, tables });
     }
   }
 
