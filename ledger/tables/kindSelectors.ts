@@ -131,7 +131,12 @@ export function selectorsOf(clusters: readonly Kind[]): {
   function withExceptions(cluster: Kind, match: Match): Clause {
     const sparesOwn = (other: Match) => cluster.variants.every((one) => !one.shape || verdict(other, one) === false);
     const except = (simple.includes(cluster) ? simple : []).flatMap((other) => {
-      const caught = other === cluster ? [] : other.variants.filter((one) => verdict(match, one) !== false);
+      const caught =
+        other === cluster
+          ? []
+          : other.variants.filter(
+              (one) => one.firstKey.startsWith(match.prefix ?? '') && verdict(match, one) !== false,
+            );
       return matches.get(other)!.filter((one) => caught.some((own) => verdict(one, own) === true) && sparesOwn(one));
     });
     return except.length === 0 ? match : { ...match, except: except.map((one) => withoutPartsOf(match, one)) };

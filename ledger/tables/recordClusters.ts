@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { hasOtherKeys, joinedByKeys, ownKeyWord } from './keyForms.ts';
 import { labelOf } from './recordTraits.ts';
 import {
@@ -73,35 +74,37 @@ function foundersAmong(variants: Variants): Set<Variant> {
  * if there are many.
  */
 function byShape(variants: Variants): Variant[][] {
-  const groups: { fields: Set<string>; size: number; prefixes: Set<string>; variants: Variant[] }[] = [];
+  const groups: Variant[][] = [];
+  /** The positions of the groups with each field. Null stands for a value without fields. */
+  const byField = new Map<string | null, Set<number>>();
   const founders = foundersAmong(variants);
   const inTurn = variants.toSorted(
     (a, b) =>
       Number(founders.has(b)) - Number(founders.has(a)) || b.shape!.length - a.shape!.length || b.count - a.count,
   );
   for (const variant of inTurn) {
-    const [shape, { prefix }] = [variant.shape!, variant];
-    const fits = groups.map(({ fields, size, prefixes, variants: own }) => {
-      const shared = shape.filter((field) => fields.has(field)).length;
-      const overlap = shape.length === 0 ? Number(size === 0) : shared / shape.length;
-      const hasPrefix = prefix !== '' && prefixes.has(prefix);
-      const isAlike =
-        overlap >= MIN_OVERLAP || (hasPrefix && overlap >= MIN_OVERLAP_WITH_PREFIX && !hasOtherKeys(variant, own));
-      return isAlike ? overlap + Number(hasPrefix) : 0;
-    });
-    const best = Math.max(0, ...fits);
-    if (best === 0 && !founders.has(variant)) {
-      continue;
+    const fields = variant.shape!.length === 0 ? [null] : variant.shape!;
+    const shared = new Map<number, number>();
+    fields.forEach((field) => byField.get(field)?.forEach((n) => shared.set(n, (shared.get(n) ?? 0) + 1)));
+    const [best] = Array.from(shared, ([n, count]) => ({ n, fit: fitOf(variant, groups[n]!, count / fields.length) }))
+      .filter(({ fit }) => fit > 0)
+      .toSorted((a, b) => b.fit - a.fit || a.n - b.n);
+    if (best !== undefined || founders.has(variant)) {
+      const n = best?.n ?? groups.push([]) - 1;
+      groups[n]!.push(variant);
+      fields.forEach((field) => getOrMake(byField, field, () => new Set()).add(n));
     }
-    if (best === 0) {
-      groups.push({ fields: new Set(), size: shape.length, prefixes: new Set(), variants: [] });
-    }
-    const group = best === 0 ? groups.at(-1)! : groups[fits.indexOf(best)]!;
-    shape.forEach((field) => group.fields.add(field));
-    group.prefixes.add(prefix);
-    group.variants.push(variant);
   }
-  return groups.map((group) => group.variants);
+  return groups;
+}
+
+/** 0 if the variant does not belong to the group. @param overlap the share of its fields that the group has */
+function fitOf(variant: Variant, group: Variants, overlap: number): number {
+  if (overlap < MIN_OVERLAP_WITH_PREFIX) {
+    return 0;
+  }
+  const hasPrefix = variant.prefix !== '' && group.some(({ prefix }) => prefix === variant.prefix);
+  return overlap >= MIN_OVERLAP || (hasPrefix && !hasOtherKeys(variant, group)) ? overlap + Number(hasPrefix) : 0;
 }
 
 /**
