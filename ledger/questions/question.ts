@@ -8,6 +8,8 @@ const Name = z.string().min(1).max(512);
 export const TABLE_TYPES = ['records', 'versions', 'events', 'calls', 'invalidCalls'] as const;
 /** The name of a chaincode's only table of `invalidCalls`. It has all functions, so that one question finds all failed attempts. */
 export const ALL_FUNCTIONS = 'all';
+/** The name of the table with all events, or with all calls. */
+export const EVERY_NAME = '*';
 
 export const TableName = z.strictObject({
   channel: Name.describe('Needed only if several channels have the chaincode').optional(),

@@ -10,6 +10,9 @@ const TEXTS = defineTexts('selector', {
   objectType: ['the key has the object type “{type}”', '键的对象类型为“{type}”'],
   simple: ['the key is a simple one', '键为简单键'],
   prefix: ['the key begins with “{prefix}”', '键以“{prefix}”开头'],
+  numbered: ['the key begins with “{prefix}” and a number', '键以“{prefix}”加数字开头'],
+  word: ['the key has the word “{word}”', '键含有单词“{word}”'],
+  noWord: ['the key has no further word beside its ID', '键除 ID 外没有其他单词'],
   key: ['the key is “{key}”', '键为“{key}”'],
   name: ['the name is “{name}”', '名称为“{name}”'],
   has: ['the fields include {fields}', '含有字段 {fields}'],
@@ -25,10 +28,11 @@ const TEXTS = defineTexts('selector', {
 
 const SHOWN_EXCEPTIONS = 5;
 
-function matchText({ objectType, prefix, key, name, has, equals = [], value }: Match): TextValue {
+function matchText({ objectType, prefix, thenDigit, word, key, name, has, equals = [], value }: Match): TextValue {
   const parts = [
     typeof objectType === 'string' && TEXTS.objectType({ type: objectType }),
-    prefix !== undefined && TEXTS.prefix({ prefix }),
+    prefix !== undefined && TEXTS[thenDigit ? 'numbered' : 'prefix']({ prefix }),
+    word !== undefined && (word === null ? TEXTS.noWord() : TEXTS.word({ word })),
     key !== undefined && TEXTS.key({ key }),
     name !== undefined && TEXTS.name({ name }),
     has !== undefined && TEXTS.has({ fields: { list: has } }),

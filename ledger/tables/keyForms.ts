@@ -1,10 +1,11 @@
 import { appendTo } from '#base/getOrMake.ts';
-import { NUMBERED } from './recordTraits.ts';
+import type { KeyForm } from './recordTraits.ts';
 import {
   commonPrefix,
   constantOf,
   countOf,
   hasFields,
+  isInAField,
   typeFieldOf,
   type Variant,
   type Variants,
@@ -13,16 +14,40 @@ import {
 // Records with unlike fields and the same prefix are one kind after an upgrade that renamed fields, and two kinds if their keys are
 // `order_7` and `order_item_7`. In doubt they stay together, because a table with too many rows shows it, and one with too few does not.
 
-const wordsInAll = (variants: Variants): string[] =>
-  [...(variants[0]!.keyWords?.always ?? [])].filter((word) =>
-    variants.every(({ keyWords }) => keyWords!.always.has(word)),
+/** More final words than this in one shape are data. */
+const MAX_FINAL_WORDS = 8;
+
+/** The word that all these keys have, or null if none has one. */
+export const commonWord = (variants: Variants): string | null | undefined =>
+  variants.every(({ keyForm }) => keyForm?.word === variants[0]!.keyForm?.word)
+    ? variants[0]!.keyForm?.word
+    : undefined;
+
+const sortOf = ({ word, isWordLast, isNumbered }: KeyForm): string =>
+  word === null ? String(isNumbered) : isWordLast ? 'last' : 'first';
+
+/** One key has too little evidence, because its word may be data. So may a word before the ID, such as a region, if others have several. */
+function hasOwnWord(own: Variants, other: Variants): boolean {
+  const word = commonWord(own);
+  return (
+    typeof word === 'string' &&
+    countOf(own) > 1 &&
+    other.every(({ keyForm }) => keyForm!.word !== word) &&
+    (own[0]!.keyForm!.isWordLast || commonWord(other) !== undefined)
   );
+}
 
-const isInNone = (word: string, variants: Variants) => variants.every(({ keyWords }) => !keyWords!.ever.has(word));
+export const withPrefix = (group: Variants, prefix: string) => group.filter((one) => one.prefix === prefix);
 
-/** One key has too little evidence, because any of its words may be an ID. */
-const hasOwnWord = (own: Variants, other: Variants): boolean =>
-  countOf(own) > 1 && wordsInAll(own).some((word) => isInNone(word, other));
+/** Whether the forms of their keys tell apart two sets of variants with one prefix. */
+export function haveOtherKeys(a: Variants, b: Variants): boolean {
+  if ([...a, ...b].some(({ keyForm }) => !keyForm)) {
+    return false;
+  }
+  const [ofA, ofB] = [a, b].map((variants) => new Set(variants.map(({ keyForm }) => sortOf(keyForm!))));
+  const hasEvidence = countOf([...a, ...b]) > 2 || commonWord([...a, ...b]) !== null;
+  return (ofA!.isDisjointFrom(ofB!) && hasEvidence) || hasOwnWord(a, b) || hasOwnWord(b, a);
+}
 
 function haveOtherTypes(a: Variants, b: Variants): boolean {
   const field = typeFieldOf(a);
@@ -30,17 +55,22 @@ function haveOtherTypes(a: Variants, b: Variants): boolean {
 }
 
 const areApart = (a: Variants, b: Variants): boolean =>
-  a[0]!.keyWords === undefined || hasOwnWord(a, b) || hasOwnWord(b, a) || haveOtherTypes(a, b);
-
-const withPrefix = (group: Variants, prefix: string) => group.filter((one) => one.prefix === prefix);
-
-/** Whether the words in their keys tell a variant from those of a group that have its prefix. */
-export function hasOtherKeys(variant: Variant, group: Variants): boolean {
-  const others = withPrefix(group, variant.prefix);
-  return hasOwnWord([variant], others) || hasOwnWord(others, [variant]);
-}
+  a[0]!.keyForm === undefined || haveOtherKeys(a, b) || haveOtherTypes(a, b);
 
 const isOfOnePrefix = (group: Variants) => Number(commonPrefix(group) !== undefined);
+
+/** Divides alike records by the words at the end of their keys, as in `user_7_balance` and `user_7_limit`, unless these are data. */
+export function byFinalWord(group: Variant[]): Variant[][] {
+  const parts = Map.groupBy(group, ({ keyForm }) => (keyForm?.isWordLast === true ? keyForm.word : null));
+  const worded = [...parts].filter(([word]) => word !== null);
+  const labels = worded.flatMap(([word, part]) => (countOf(part) > 1 && !isInAField(word!, part) ? [part] : []));
+  const hasOverflowed = group.some(({ keyForm }) => keyForm === null);
+  if (!isOfOnePrefix(group) || hasOverflowed || worded.length > Math.min(MAX_FINAL_WORDS, 2 * labels.length)) {
+    return [group];
+  }
+  const rest = [...parts.values()].filter((part) => !labels.includes(part)).flat();
+  return rest.length === 0 ? labels : [...labels, rest];
+}
 
 /** Joins the groups of variants whose keys look the same. */
 export function joinedByKeys(groups: readonly Variant[][]): Variant[][] {
@@ -61,19 +91,21 @@ export function joinedByKeys(groups: readonly Variant[][]): Variant[][] {
       alike.push(...group);
     }
   }
-  // A plain value beside records is a counter or a setting, unless it has a number like them, or may be a record that FTL cannot read.
+  // A plain value beside records is a counter or a setting, unless it has a number like them, is empty, or cannot be read.
   const stays = (variant: Variant) => {
-    const alike = variant.hidesFields || variant.keyWords?.always.has(NUMBERED) ? alikeTo([variant]) : undefined;
+    const mayBeRecord = variant.hidesFields || variant.isEmptied || variant.keyForm?.isNumbered;
+    const alike = mayBeRecord ? alikeTo([variant]) : undefined;
     alike?.push(variant);
     return alike === undefined;
   };
   return [...joined, ...plain.map((group) => group.filter(stays)).filter(({ length }) => length > 0)];
 }
 
-/** The word that follows the prefix in the keys of one kind, and is in no key of the other kinds with that prefix. */
-export function ownKeyWord(group: Variants, rivals: readonly Variants[]): string | undefined {
-  const follows = (word: string) => group.every(({ firstKey, prefix }) => firstKey.startsWith(prefix + word));
-  return rivals.length === 0
-    ? undefined
-    : wordsInAll(group).find((word) => word !== NUMBERED && follows(word) && isInNone(word, rivals.flat()));
+/** The word in all keys of a kind, if other kinds have its prefix, but not this word. */
+export function ownWord(group: Variants, all: readonly Variants[]): string | undefined {
+  const word = commonWord(group) ?? undefined;
+  const rivals = all.flatMap((other) =>
+    word === undefined || other === group ? [] : withPrefix(other, group[0]!.prefix),
+  );
+  return rivals.length > 0 && rivals.every(({ keyForm }) => keyForm?.word !== word) ? word : undefined;
 }

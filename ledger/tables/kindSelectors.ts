@@ -1,9 +1,11 @@
 import { memoised } from '#base/memoised.ts';
-import { ownKeyWord } from './keyForms.ts';
+import { commonWord, ownWord } from './keyForms.ts';
 import type { Cluster } from './recordClusters.ts';
+import { isKindField, labelOf } from './recordTraits.ts';
 import {
   commonPrefix,
   constantOf,
+  countOf,
   firstNumberOf,
   hasFields,
   isNamedByKey,
@@ -21,8 +23,6 @@ const MAX_FIELDS = 3;
 const MAX_SHAPES = 8;
 /** The tables give other names to these fields. */
 const RESERVED = /^(?:key|value\..*|tx|last|before|difference|version|element|list|)$/;
-/** Fields that are made to name the kind, so that even the only kind of a chaincode is best told by them. */
-const KIND_FIELD = /^[@$_]?(?:(?:doc|object|record|entity)_?type|class)$|^@assetType$/i;
 
 /** The top-level columns that a selector can name. A plain value, and one that is a list, are in the column `value`. */
 const columnsOf = memoised(({ shape, isList }: TableVariant): readonly string[] =>
@@ -69,17 +69,6 @@ function byTag(variants: readonly TableVariant[], field: string | undefined): Ma
   return isNameable ? [{ equals: [{ field, value: constantOf(variants, field)! }] }] : undefined;
 }
 
-/** The kind that keeps all keys of a shared prefix, apart from those of its rivals. */
-function mainKind(sharing: readonly Kind[]): Kind | undefined {
-  const hasNoMark = ({ variants, tag }: Kind) =>
-    tag === undefined &&
-    ownKeyWord(
-      variants,
-      sharing.flatMap((one) => (one.variants === variants ? [] : [one.variants])),
-    ) === undefined;
-  return sharing.filter(hasNoMark).toSorted(byPrecedence)[0];
-}
-
 /** Which of two kinds gets a name that both want. Their sizes must not decide it, or the name would move as the ledger grows. */
 export const byPrecedence = ({ variants: a }: Kind, { variants: b }: Kind): number =>
   Number(hasFields(b)) - Number(hasFields(a)) || firstNumberOf(a) - firstNumberOf(b);
@@ -94,24 +83,41 @@ function matchesOf(cluster: Kind, simple: readonly Kind[]): Match[] {
   const prefix = commonPrefix(variants) ?? '';
   const others = simple.filter((one) => one !== cluster).map((one) => one.variants);
   if (prefix === '') {
-    const matches = byTag(variants, tag ?? typeFieldOf(variants, KIND_FIELD)) ?? byFields(variants, others.flat());
+    const matches = byTag(variants, tag ?? typeFieldOf(variants, isKindField)) ?? byFields(variants, others.flat());
     return isNamedByKey(variants) || matches.length === 0
       ? [{ key: firstKey }]
       : matches.map((one) => Object.assign({ objectType: null }, one));
   }
+  const all = simple.map((one) => one.variants);
+  const word = ownWord(variants, all);
+  // If all keys are a prefix and a number, a later `order_7_note` is probably another kind. If it is not, the answers say so.
+  const isBare =
+    commonWord(variants) === null && countOf(variants) > 1 && variants.every((one) => one.keyForm!.isNumbered);
+  const ofKeys: Match = {
+    prefix,
+    ...(labelOf(prefix) === prefix && { thenDigit: true }),
+    ...((word !== undefined || isBare) && { word: word ?? null }),
+  };
   const sharing = simple.filter((one) => commonPrefix(one.variants) === prefix);
-  if (sharing.length === 1 || mainKind(sharing) === cluster) {
-    return [{ prefix }];
+  // One kind keeps all keys of a shared prefix, apart from those of its rivals.
+  const [main] = sharing
+    .filter((one) => one.tag === undefined && ownWord(one.variants, all) === undefined)
+    .toSorted(byPrecedence);
+  if (sharing.length === 1 || main === cluster || word !== undefined) {
+    return [ofKeys];
   }
-  const rivals = others.filter((other) => commonPrefix(other) === prefix);
-  const word = ownKeyWord(variants, rivals);
-  const matches = byTag(variants, tag) ?? (word ? [{ prefix: prefix + word }] : byFields(variants, rivals.flat()));
-  return matches.length === 0 ? [{ prefix }] : matches.map((one) => Object.assign({ prefix }, one));
+  const rivals = others.filter((other) => commonPrefix(other) === prefix).flat();
+  const matches = byTag(variants, tag) ?? (isNamedByKey(variants) ? [{ key: firstKey }] : byFields(variants, rivals));
+  return matches.length === 0 ? [ofKeys] : matches.map((one) => (one.key ? one : Object.assign({}, ofKeys, one)));
 }
 
 /** An exception need not repeat what its clause says. */
-const withoutPartsOf = (clause: Match, exception: Match): Match =>
-  Object.fromEntries(Object.entries(exception).filter(([part, value]) => clause[part as keyof Match] !== value));
+function withoutPartsOf(clause: Match, exception: Match): Match {
+  const isSame = (part: keyof Match) => clause[part] === exception[part];
+  const isRepeated = (part: keyof Match) =>
+    part === 'prefix' || part === 'thenDigit' ? isSame('prefix') && isSame('thenDigit') : isSame(part);
+  return Object.fromEntries(Object.entries(exception).filter(([part]) => !isRepeated(part as keyof Match)));
+}
 
 const isAskable = (select: Selector): boolean =>
   JSON.stringify(select).length <= MAX_SELECTOR_LENGTH && select.every((one) => Clause.safeParse(one).success);

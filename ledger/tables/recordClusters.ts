@@ -1,10 +1,11 @@
 import { getOrMake } from '#base/getOrMake.ts';
-import { hasOtherKeys, joinedByKeys, ownKeyWord } from './keyForms.ts';
-import { labelOf } from './recordTraits.ts';
+import { byFinalWord, haveOtherKeys, joinedByKeys, ownWord, withPrefix } from './keyForms.ts';
+import { isKindField, labelOf } from './recordTraits.ts';
 import {
   commonPrefix,
   constantOf,
   countOf,
+  isInAField,
   isNamedByKey,
   typeFieldOf,
   type Variant,
@@ -31,13 +32,17 @@ const MAX_PREFIXES = 8;
 const MAX_SHAPES = 64;
 
 /**
- * Divides records with simple keys into kinds: by their shapes, then by a field that names the kind, and then by the prefixes of their keys.
+ * Divides records with simple keys into kinds: by their shapes, then by a field that names the kind, and then by their keys.
  * Unlike shapes stay together if their keys look the same.
  */
 export function clustersOf<Own extends Variant>(variants: readonly Own[]): Cluster<Own>[] {
   const alike = byShape(variants.filter(({ shape }) => shape !== null));
-  const tag = tagOf(alike);
-  const groups = joinedByKeys(byTag(alike, tag).flatMap((group) => byPrefix(group, tag)));
+  const tag = kindFieldIn(alike.flat()) ?? tagOf(alike);
+  const groups = joinedByKeys(
+    byTag(alike, tag)
+      .flatMap((group) => byPrefix(group, tag))
+      .flatMap(byFinalWord),
+  );
   const grouped = new Set(groups.flat());
   const rest: Variant[] = [];
   const unclaimed: Variant[][] = [];
@@ -48,25 +53,29 @@ export function clustersOf<Own extends Variant>(variants: readonly Own[]): Clust
       unclaimed.push(own);
     } else {
       // Without a prefix, only unknown fields may be those of the one kind.
-      own.forEach((one) => (fitting.length === 1 && (prefix !== '' || !one.shape) ? fitting[0]! : rest).push(one));
+      for (const one of own) {
+        const alike = fitting.filter((group) => !haveOtherKeys([one], withPrefix(group, prefix)));
+        (alike.length === 1 && (prefix !== '' || !one.shape) ? alike[0]! : rest).push(one);
+      }
     }
   }
   const areLabels = unclaimed.length <= MAX_PREFIXES;
   const all = areLabels ? [...groups, ...unclaimed] : groups;
   rest.push(...(areLabels ? [] : unclaimed.flat()));
   const byOwnPrefix = Map.groupBy(all, commonPrefix);
-  const clusters = all.map((group) => clusterOf(group, tag, byOwnPrefix.get(commonPrefix(group) ?? '') ?? []));
+  const clusters = all.map((group) => clusterOf(group, tag, byOwnPrefix.get(commonPrefix(group) ?? '') ?? [], all));
   return (rest.length === 0 ? clusters : [...clusters, { name: OTHER, variants: rest }]) as unknown as Cluster<Own>[];
 }
 
 /** The kind of the records that fit no other. */
 export const OTHER = 'other';
 
-/** The variants that may begin a kind: the most frequent ones, and the most frequent one with each prefix. */
+/** The variants that may begin a kind: the most frequent ones, the most frequent one with each prefix, and each client's first ones. */
 function foundersAmong(variants: Variants): Set<Variant> {
   const byCount = variants.toSorted((a, b) => b.count - a.count);
   const ofPrefixes = Array.from(Map.groupBy(byCount, ({ prefix }) => prefix).values(), ([first]) => first!);
-  return new Set([...byCount.slice(0, MAX_SHAPES), ...ofPrefixes]);
+  const inTurn = variants.toSorted((a, b) => (a.turn ?? 0) - (b.turn ?? 0));
+  return new Set([...byCount.slice(0, MAX_SHAPES), ...ofPrefixes, ...inTurn.slice(0, MAX_SHAPES / 2)]);
 }
 
 /**
@@ -104,7 +113,18 @@ function fitOf(variant: Variant, group: Variants, overlap: number): number {
     return 0;
   }
   const hasPrefix = variant.prefix !== '' && group.some(({ prefix }) => prefix === variant.prefix);
-  return overlap >= MIN_OVERLAP || (hasPrefix && !hasOtherKeys(variant, group)) ? overlap + Number(hasPrefix) : 0;
+  const isAlike = overlap >= MIN_OVERLAP || (hasPrefix && !haveOtherKeys([variant], withPrefix(group, variant.prefix)));
+  return isAlike ? overlap + Number(hasPrefix) : 0;
+}
+
+/** A field such as `docType` that has several words. The variants of tables keep them apart, even if their shapes are the same. */
+function kindFieldIn(variants: Variants): string | undefined {
+  const words = variants.flatMap(({ constants, keyForm }) =>
+    [...constants].filter(([field]) => keyForm !== undefined && isKindField(field)),
+  );
+  return Map.groupBy(words, ([field]) => field)
+    .entries()
+    .find(([, own]) => own.some(([, word]) => word !== own[0]![1]))?.[0];
 }
 
 /**
@@ -136,7 +156,10 @@ function byTag(groups: readonly Variants[], tag: string | undefined): Variant[][
   return Array.from(Map.groupBy(tagged, ({ id }) => id).values(), (parts) => parts.flatMap(({ own }) => own));
 }
 
-const isLabel = (part: Variants) => labelOf(part[0]!.prefix) !== part[0]!.prefix && countOf(part) > 1;
+function isLabel(part: Variants): boolean {
+  const { prefix } = part[0]!;
+  return labelOf(prefix) !== prefix && countOf(part) > 1 && !isInAField(labelOf(prefix), part);
+}
 
 /** A prefix divides records that look alike if their fields differ too, or if it is a label that several keys share. */
 function byPrefix(group: Variant[], tag: string | undefined): Variant[][] {
@@ -161,13 +184,18 @@ function wordInKeys(group: Variants): string | undefined {
 
 /**
  * A field can look like a tag by chance, so a prefix that only this kind has comes first, unless the tag spells it out.
- * @param withPrefix the groups whose keys all have the prefix of this one
+ * @param sharing the groups whose keys all have the prefix of this one
  */
-function clusterOf(group: Variants, found: string | undefined, withPrefix: readonly Variants[]): Cluster {
+function clusterOf(
+  group: Variants,
+  found: string | undefined,
+  sharing: readonly Variants[],
+  all: readonly Variants[],
+): Cluster {
   const [{ shape, firstKey }] = group as [Variant];
   const prefix = commonPrefix(group) ?? '';
   const label = labelOf(prefix);
-  const rivals = withPrefix.filter((other) => other !== group);
+  const rivals = sharing.filter((other) => other !== group);
   const ofType = typeFieldOf(group);
   const isToldByType = label !== '' && rivals.some((other) => constantOf(other, ofType) !== undefined);
   const field = isToldByType && constantOf(group, found) === undefined ? ofType : found;
@@ -177,8 +205,9 @@ function clusterOf(group: Variants, found: string | undefined, withPrefix: reado
     return { name: word, variants: group, tag };
   }
   if (label !== '') {
-    const own = ownKeyWord(group, rivals);
-    return { name: own === undefined ? label : prefix + own, variants: group, tag };
+    const own = ownWord(group, all);
+    const name = own === undefined ? label : `${label}${prefix.slice(label.length) || '_'}${own}`;
+    return { name: rivals.length > 0 && isNamedByKey(group) ? firstKey : name, variants: group, tag };
   }
   const inKeys = wordInKeys(group);
   const fallback = isNamedByKey(group) ? firstKey : shape!.slice(0, 3).join('+');

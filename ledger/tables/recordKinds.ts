@@ -4,7 +4,7 @@ import { type Cluster, clustersOf, OTHER } from './recordClusters.ts';
 import { RecordTallies, type Tally } from './recordTallies.ts';
 import { labelOf, objectTypeOf, prefixOf } from './recordTraits.ts';
 import { countOf, firstNumberOf, hasFields, type TableVariant } from './recordVariant.ts';
-import type { Selector } from './selector.ts';
+import { type Selector, selectorId } from './selector.ts';
 import type { RecordKind } from './stateAnswers.ts';
 import type { StateRow } from './stateRow.ts';
 
@@ -30,6 +30,8 @@ export interface SuggestedTable {
   readonly select: Selector;
   /** The numbers of its variants, the first one first. Empty for the table of all other records. */
   readonly variants: readonly number[];
+  /** Whether it has several records with fields. A counter that came first does not keep the name from them. */
+  readonly isEstablished: boolean;
 }
 
 interface Found {
@@ -39,9 +41,13 @@ interface Found {
   readonly names: ReadonlyMap<TableVariant, string>;
 }
 
-/** Among very many kinds, the first ones stay, and then the largest. A single record makes no further kind. */
+const turnOf = ({ variants }: Cluster<Tally>): number => Math.min(...variants.map(({ turn }) => turn));
+
+/** Among very many kinds, the first ones of each client stay, and then the largest. A single record makes no further kind. */
 function keptAmong(all: readonly Cluster<Tally>[], max: number): Cluster<Tally>[] {
-  const first = all.toSorted((a, b) => firstNumberOf(a.variants) - firstNumberOf(b.variants)).slice(0, FIRST_KINDS);
+  const first = all
+    .toSorted((a, b) => turnOf(a) - turnOf(b) || firstNumberOf(a.variants) - firstNumberOf(b.variants))
+    .slice(0, FIRST_KINDS);
   const largest = all
     .filter(({ variants }) => countOf(variants) > 1)
     .toSorted((a, b) => countOf(b.variants) - countOf(a.variants));
@@ -50,6 +56,8 @@ function keptAmong(all: readonly Cluster<Tally>[], max: number): Cluster<Tally>[
 
 /** Finds the kinds among some records, such as a state or a recall list, without knowing the names of fields. Add all before you ask. */
 export class RecordKinds extends RecordTallies {
+  /** By name, the number of a variant that a kind must have to get that name. */
+  readonly reserved = new Map<string, number>();
   #found: Found | undefined;
 
   /** The name of the kind of a variant that `addVersion` returned. */
@@ -74,13 +82,19 @@ export class RecordKinds extends RecordTallies {
   tables(): SuggestedTable[] {
     const clusters = this.#find().clusters.filter(({ name }) => name !== OTHER);
     const { all, rest } = selectorsOf(clusters);
+    // Kinds that no selector tells apart are one table.
+    const bySelector = Map.groupBy(clusters.keys(), (n) => selectorId(all[n]!));
     return [
-      ...clusters.map(({ name, variants }, n) => ({
-        name,
-        select: all[n]!,
-        variants: variants.map(({ number }) => number).toSorted((a, b) => a - b),
-      })),
-      { name: rest === null ? ALL_KINDS : OTHER, select: rest ?? [{}], variants: [] },
+      ...Array.from(bySelector.values(), (own) => {
+        const variants = own.flatMap((n) => clusters[n]!.variants);
+        return {
+          name: clusters[own[0]!]!.name,
+          select: all[own[0]!]!,
+          variants: variants.map(({ number }) => number).toSorted((a, b) => a - b),
+          isEstablished: hasFields(variants) && countOf(variants) > 1,
+        };
+      }),
+      { name: rest === null ? ALL_KINDS : OTHER, select: rest ?? [{}], variants: [], isEstablished: false },
     ];
   }
 
@@ -112,7 +126,9 @@ export class RecordKinds extends RecordTallies {
     const kept = new Set([...keptAmong(ofKeys, MAX_KINDS), ...keptAmong(ofShape, MAX_KINDS_OF_SHAPE)]);
     const [unique, taken] = [new Map<Cluster<Tally>, string>(), new Set([ALL_KINDS, MAIN_KIND, ''])];
     for (const cluster of [...kept].toSorted(byPrecedence)) {
-      unique.set(cluster, freeName(cluster.name, taken));
+      const isOfOther = (name: string) =>
+        this.reserved.has(name) && !cluster.variants.some(({ number }) => number === this.reserved.get(name));
+      unique.set(cluster, freeName(cluster.name, { has: (name) => taken.has(name) || isOfOther(name) }));
       taken.add(unique.get(cluster)!);
     }
     const rest = all.filter((one) => !kept.has(one)).flatMap(({ variants }) => variants);
@@ -127,7 +143,7 @@ export class RecordKinds extends RecordTallies {
 }
 
 /** The wanted name, with a number if it is taken. */
-export function freeName(wanted: string, taken: ReadonlySet<string>): string {
+export function freeName(wanted: string, taken: Pick<ReadonlySet<string>, 'has'>): string {
   let name = wanted;
   for (let number = 2; taken.has(name); number++) {
     name = `${wanted}-${number}`;

@@ -1,6 +1,17 @@
+import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { Admission } from './admission.ts';
 import { OTHER } from './recordClusters.ts';
-import { hiddenFields, isKindWord, keyWordsOf, objectTypeOf, prefixOf, shapeOf } from './recordTraits.ts';
+import {
+  hiddenFields,
+  isKindField,
+  isKindWord,
+  type KeyForm,
+  keyFormOf,
+  objectTypeOf,
+  prefixOf,
+  shapeOf,
+} from './recordTraits.ts';
 import type { TableVariant } from './recordVariant.ts';
 import type { StateRow, Unknown } from './stateRow.ts';
 
@@ -8,36 +19,28 @@ import type { StateRow, Unknown } from './stateRow.ts';
 const FREE_VARIANTS = 1000;
 const FREE_LABELS = 200;
 const MAX_FIELDS = 100;
-/** The words of so many keys of each variant are compared, and so many of them are kept. */
-const COMPARED_KEYS = 1000;
-const MAX_KEY_WORDS = 32;
-/** With few variants, any change may change the kinds. With more, mainly the first ones that come back do. */
+/** More words than this in the keys with one prefix are data. */
+const MAX_WORDS = 16;
+const MAX_CLIENTS = 10_000;
+/** With few variants, any change may change the kinds. With more, mainly those that come back, and a client's first ones. */
 const FEW_VARIANTS = 64;
 const FEW_REPEATED = 300;
+const [FEW_CLIENTS, FIRST_TURNS] = [20, 10];
 
 export interface Tally extends TableVariant {
   matches: number;
   undecided: number;
 }
 
-type Traits = Pick<TableVariant, 'objectType' | 'prefix' | 'shape'>;
+type Traits = Pick<TableVariant, 'objectType' | 'prefix' | 'keyForm' | 'shape'> & { readonly kind?: string };
 
 const labelIn = ({ objectType, prefix }: Traits): string => (objectType === null ? prefix : ` ${objectType}`);
-const idOf = (traits: Traits): string => JSON.stringify([labelIn(traits), traits.shape]);
+const formId = (form: KeyForm | null): string =>
+  form === null ? '' : `${form.word} ${form.isWordLast} ${form.isNumbered}`;
+const idOf = (traits: Traits): string =>
+  JSON.stringify([labelIn(traits), formId(traits.keyForm), traits.kind, traits.shape]);
 
-/** What a record's variant is told by, and then by less and less. The last one always has a place. */
-function traitsOf(row: StateRow): Traits[] {
-  const { key } = row.entry;
-  const type = objectTypeOf(key);
-  if (type !== null) {
-    return [type, OTHER].map((objectType) => ({ objectType, prefix: '', shape: null }));
-  }
-  const shape = shapeOf(row)?.slice(0, MAX_FIELDS) ?? null;
-  return [prefixOf(key), ''].flatMap((prefix) => [
-    { objectType: null, prefix, shape },
-    { objectType: null, prefix, shape: null },
-  ]);
-}
+const kindIn = (text: string | undefined): string => (text !== undefined && isKindWord(text) ? text : '');
 
 /** Counts records by their variants, in bounded memory. */
 export class RecordTallies {
@@ -50,6 +53,10 @@ export class RecordTallies {
   readonly #labels = new Set<string>();
   /** Keys that begin with data must not raise the bar for shapes. */
   readonly #admissions = { ofLabels: new Admission(), ofShapes: new Admission() };
+  /** By prefix, the words of keys that are told apart. */
+  readonly #words = new Map<string, Set<string>>();
+  /** By client, the variants that it has begun. */
+  readonly #turns = new BoundedMap<string, number>(MAX_CLIENTS);
   #repeated = 0;
 
   get all(): Tally[] {
@@ -63,8 +70,8 @@ export class RecordTallies {
   /** @param match the result of a filter */
   add(row: StateRow, match: boolean | Unknown = true): void {
     // A variant that was admitted late would lack its first records.
-    const { tally } = this.#place(row, false);
-    this.#count(tally, row.entry.key, true, (field) => row.fields.get(field)?.[0]);
+    const { tally } = this.#place(row, null);
+    this.#count(tally, true, (field) => row.fields.get(field)?.[0]);
     tally.matches += Number(match === true);
     tally.undecided += Number(typeof match === 'string');
   }
@@ -72,30 +79,61 @@ export class RecordTallies {
   /**
    * Adds one version of a record. All versions show which fields vary, but a key counts once.
    * @param isFirst no earlier version has this key
+   * @param client who wrote it
    * @returns its variant, and whether records like it always get that variant
    */
-  addVersion(row: StateRow, isFirst: boolean): { readonly variant: TableVariant; readonly isFinal: boolean } {
-    const { tally, isFinal } = this.#place(row, true);
-    this.#count(tally, row.entry.key, isFirst || tally.count === 0, (field) => row.fields.get(field)?.[0]);
+  addVersion(
+    row: StateRow,
+    isFirst: boolean,
+    client = '',
+  ): { readonly variant: TableVariant; readonly isFinal: boolean } {
+    const { tally, isFinal } = this.#place(row, client);
+    this.#count(tally, isFirst || tally.count === 0, (field) => row.fields.get(field)?.[0]);
     return { variant: tally, isFinal };
   }
 
   /**
-   * Like `addVersion`, for a record with the same fields, and the same object type or prefix, as one whose variant is final.
+   * Records with the same fields, and the same object type or prefix, have the same variant if this is the same too.
+   * @param kind the text of their field for which `isKindField` holds
+   */
+  markOf(key: string, kind: string | undefined): string {
+    return objectTypeOf(key) === null ? `${formId(this.#formOf(key, prefixOf(key)))} ${kindIn(kind)}` : '';
+  }
+
+  /**
+   * Like `addVersion`, for a record with the same fields, object type, prefix and mark as one whose variant is final.
    * @param firstText gives the first text in one of the record's fields
    */
-  addAlike(
-    variant: TableVariant,
-    key: string,
-    isFirst: boolean,
-    firstText: (field: string) => string | undefined,
-  ): void {
-    this.#count(variant, key, isFirst, firstText);
+  addAlike(variant: TableVariant, isFirst: boolean, firstText: (field: string) => string | undefined): void {
+    this.#count(variant, isFirst, firstText);
+  }
+
+  #formOf(key: string, prefix: string): KeyForm | null {
+    const form = prefix === '' ? null : keyFormOf(key, prefix);
+    const words = this.#words.get(prefix);
+    return form?.word && words !== undefined && words.size >= MAX_WORDS && !words.has(form.word) ? null : form;
+  }
+
+  /** What a record's variant is told by, and then by less and less. The last one always has a place. */
+  #traitsOf(row: StateRow): Traits[] {
+    const { key } = row.entry;
+    const [objectType, prefix] = [objectTypeOf(key), prefixOf(key)];
+    const nothing = { objectType: null, prefix: '', keyForm: null, shape: null };
+    if (objectType !== null) {
+      return [
+        { ...nothing, objectType },
+        { ...nothing, objectType: OTHER },
+      ];
+    }
+    const shape = shapeOf(row)?.slice(0, MAX_FIELDS) ?? null;
+    const field = shape?.find(isKindField);
+    const ofValue = shape === null ? nothing : { ...nothing, shape, kind: kindIn(field && row.fields.get(field)?.[0]) };
+    return [{ ...ofValue, prefix, keyForm: this.#formOf(key, prefix) }, { ...nothing, prefix }, ofValue, nothing];
   }
 
   /** The variant of a record. One that was not added gets any variant with its object type or prefix. */
   protected closestTo(row: StateRow): Tally | undefined {
-    const all = traitsOf(row);
+    const all = this.#traitsOf(row);
     const label = labelIn(all[0]!);
     const possible =
       this.#labels.has(label) || this.#labels.size < FREE_LABELS ? all.filter((one) => labelIn(one) === label) : all;
@@ -104,69 +142,78 @@ export class RecordTallies {
     return found.find(Boolean) ?? this.#tallies.values().find((one) => labelIn(one) === label);
   }
 
-  #place(row: StateRow, admitsLate: boolean): { readonly tally: Tally; readonly isFinal: boolean } {
-    const all = traitsOf(row);
+  /** @param client null if no variant is admitted late */
+  #place(row: StateRow, client: string | null): { readonly tally: Tally; readonly isFinal: boolean } {
+    const all = this.#traitsOf(row);
     for (let n = 0; ; n++) {
       const traits = all[n]!;
       const [id, label] = [idOf(traits), labelIn(traits)];
       const tally = this.#tallies.get(id);
       if (tally !== undefined) {
-        if (!tally.hidesFields && hiddenFields(row.entry.value) !== null) {
-          tally.hidesFields = true;
-          this.#note(false);
-        }
+        this.#noteValue(tally, row);
         return { tally, isFinal: n === 0 };
       }
       const isKnown = this.#labels.has(label) || label === labelIn(all.at(-1)!);
       const isFree = isKnown ? traits.shape === null || this.size < FREE_VARIANTS : this.#labels.size < FREE_LABELS;
-      const mayWait = admitsLate && (isKnown || n === 0);
+      const mayWait = !isFree && client !== null && (isKnown || n === 0);
       const admission = this.#admissions[isKnown ? 'ofShapes' : 'ofLabels'];
-      const { bar } = admission;
-      if (isFree || (mayWait && admission.admits(isKnown ? id : label))) {
-        this.#note(!isFree || !this.#labels.has(label));
-        return { tally: this.#begin(row, traits, isFree ? 0 : bar - 1), isFinal: n === 0 };
+      const sightings = mayWait ? admission.admit(isKnown ? id : label, client) : Number(isFree);
+      if (sightings > 0) {
+        const begun = this.#begin(row, traits, sightings - 1, client ?? '');
+        this.#note(
+          !isFree || !this.#labels.has(label) || (begun.turn < FIRST_TURNS && this.#turns.size <= FEW_CLIENTS),
+        );
+        this.#labels.add(labelIn(begun));
+        return { tally: begun, isFinal: n === 0 };
       }
     }
   }
 
   /** @param count the versions that came before it was admitted */
-  #begin(row: StateRow, traits: Traits, count: number): Tally {
-    const { key, value } = row.entry;
+  #begin(row: StateRow, traits: Traits, count: number, client: string): Tally {
     const shape = traits.objectType === null ? traits.shape : (shapeOf(row)?.slice(0, MAX_FIELDS) ?? null);
     const words = (shape ?? []).map((field) => [field, row.fields.get(field)?.[0] ?? ''] as const);
-    const keyWords = traits.prefix === '' ? [] : keyWordsOf(key, traits.prefix);
     // The copy does not keep the whole value in memory, as a part of its text would.
     const tally = structuredClone({
       ...traits,
       number: this.size,
+      turn: this.#turns.get(client) ?? 0,
       shape,
       isList: row.scalars[0]?.place.startsWith('[') === true,
       constants: new Map(words.filter(([, word]) => isKindWord(word))),
-      keyWords: { always: new Set(keyWords), ever: new Set(keyWords) },
-      firstKey: key,
-      hidesFields: hiddenFields(value) !== null,
+      firstKey: row.entry.key,
+      hidesFields: false,
+      isEmptied: false,
       count,
       matches: 0,
       undecided: 0,
     });
+    this.#noteValue(tally, row);
     this.#tallies.set(structuredClone(idOf(traits)), tally);
-    this.#labels.add(labelIn(tally));
+    this.#turns.set(client, tally.turn + 1);
+    if (tally.keyForm?.word) {
+      getOrMake(this.#words, tally.prefix, () => new Set()).add(tally.keyForm.word);
+    }
     return tally;
   }
 
-  #count(variant: TableVariant, key: string, isNew: boolean, firstText: (field: string) => string | undefined): void {
-    const { constants, keyWords, prefix } = variant;
-    const evidence = constants.size + keyWords.always.size;
+  #noteValue(tally: Tally, { entry: { value } }: StateRow): void {
+    const hidesFields = tally.hidesFields || hiddenFields(value) !== null;
+    const isEmptied = tally.isEmptied || /^(?:\[\s*\]|\{\s*\})$/.test(value.text);
+    if (hidesFields !== tally.hidesFields || isEmptied !== tally.isEmptied) {
+      Object.assign(tally, { hidesFields, isEmptied });
+      this.#note(false);
+    }
+  }
+
+  #count(variant: TableVariant, isNew: boolean, firstText: (field: string) => string | undefined): void {
+    const { constants } = variant;
+    const { size } = constants;
     constants.forEach((word, field) => firstText(field) === word || constants.delete(field));
     variant.count += Number(isNew);
-    if (isNew && prefix !== '' && variant.count <= COMPARED_KEYS) {
-      const words = keyWordsOf(key, prefix);
-      keyWords.always.forEach((word) => words.includes(word) || keyWords.always.delete(word));
-      words.toReversed().forEach((word) => keyWords.ever.size < MAX_KEY_WORDS && keyWords.ever.add(word));
-    }
     this.revision++;
     const hasDoubled = isNew && (variant.count & (variant.count - 1)) === 0;
-    if (hasDoubled || constants.size + keyWords.always.size < evidence) {
+    if (hasDoubled || constants.size < size) {
       this.#note(hasDoubled && variant.count === 2 && ++this.#repeated <= FEW_REPEATED);
     }
   }

@@ -32,15 +32,34 @@ export const prefixOf = (key: string): string => (RANDOM_START.test(key) ? '' : 
 /** A prefix without its separator. */
 export const labelOf = (prefix: string): string => prefix.replace(/\P{L}$/u, '');
 
-/** Stands among the words of a key for any digit. */
-export const NUMBERED = '#';
-
-/** The words of a key after its prefix, such as `item` in `order_item_7`. */
-export function keyWordsOf(key: string, prefix: string): string[] {
-  const rest = key.slice(prefix.length);
-  const words = rest.split(/[^\p{L}\d]+/u).filter((part) => /^\p{L}{1,32}$/u.test(part));
-  return [...words.slice(0, 8), ...(/\d/.test(rest) ? [NUMBERED] : [])];
+/** What a simple key has after its prefix. */
+export interface KeyForm {
+  /** A word beside the ID: `item` in `order_item_7`, or `bid` in `asset7_bid2`. */
+  readonly word: string | null;
+  readonly isWordLast: boolean;
+  readonly isNumbered: boolean;
 }
+
+const LAST_WORD = /.[:_~/|#-]((\p{L}{2,32})\d*)$/u;
+const FIRST_WORD = /^((\p{L}{2,32}))[:_~/|#-].*\d/u;
+/** A part of a UUID or a hash can look like a word. */
+const HEX = /^[\da-f]{4,}$/i;
+
+function wordIn(rest: string, pattern: RegExp): string | null {
+  const found = pattern.exec(rest);
+  return found === null || HEX.test(found[1]!) ? null : found[2]!;
+}
+
+/** A key without a prefix has no word. */
+export function keyFormOf(key: string, prefix = prefixOf(key)): KeyForm {
+  const rest = prefix === '' ? '' : key.slice(prefix.length);
+  const last = wordIn(rest, LAST_WORD);
+  return { word: last ?? wordIn(rest, FIRST_WORD), isWordLast: last !== null, isNumbered: /\d/.test(rest) };
+}
+
+/** A field that is made to name the kind of its record. Others, such as `type`, may be any property. */
+export const isKindField = (field: string): boolean =>
+  /^(?:[@$_]?(?:doc|object|record|entity)_?type|[@$_]class|@assetType)$/i.test(field);
 
 /** The top-level field to which a column belongs: `items` for `items.price`. No field may take the place of the column `key`. */
 export function topLevelOf(column: string): string {

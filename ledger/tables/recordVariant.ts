@@ -1,4 +1,6 @@
-/** Records with the same object type, or with simple keys that have the same prefix and the same top-level fields. */
+import type { KeyForm } from './recordTraits.ts';
+
+/** Records with the same object type, or with simple keys that have the same prefix, form and top-level fields. */
 export interface Variant {
   readonly objectType: string | null;
   readonly prefix: string;
@@ -6,11 +8,15 @@ export interface Variant {
   readonly shape: readonly string[] | null;
   /** The fields that have the same word in all these records. */
   readonly constants: Map<string, string>;
-  /** The words after the prefix that all of its first keys have, and that some have. Without them, only shapes decide the kinds. */
-  readonly keyWords?: { readonly always: Set<string>; readonly ever: Set<string> };
+  /** Null if its keys may have several forms. If it is absent, only shapes and prefixes decide the kinds. */
+  readonly keyForm?: KeyForm | null;
   readonly firstKey: string;
   /** Whether some of its values may have more fields than FTL has read. */
   hidesFields?: boolean;
+  /** Whether some of its values are an empty list or object. */
+  isEmptied?: boolean;
+  /** How many variants its first client had begun before. */
+  readonly turn?: number;
   count: number;
 }
 
@@ -43,8 +49,14 @@ export function constantOf(variants: Variants, field: string | undefined): strin
   return words.size === 1 ? [...words][0] : undefined;
 }
 
-const TYPE_FIELD = /(?:type|kind|class|entity|table|model)$/i;
+const isTypeField = (field: string): boolean => /(?:type|kind|class|entity|table|model)$/i.test(field);
 
 /** A field with a name such as `docType` that has the same word in all these records. */
-export const typeFieldOf = (variants: Variants, names = TYPE_FIELD): string | undefined =>
-  variants[0]!.constants.keys().find((field) => names.test(field) && constantOf(variants, field) !== undefined);
+export const typeFieldOf = (variants: Variants, isNamed = isTypeField): string | undefined =>
+  variants[0]!.constants.keys().find((field) => isNamed(field) && constantOf(variants, field) !== undefined);
+
+/** Whether a word of their keys is data, as `ann` is in the key `ann_7` of a record whose owner is `ann`. */
+export const isInAField = (word: string, variants: Variants): boolean =>
+  variants.every(({ constants }) =>
+    constants.entries().some(([field, own]) => own.toLowerCase() === word.toLowerCase() && !isTypeField(field)),
+  );

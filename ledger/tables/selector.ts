@@ -11,7 +11,11 @@ export const Match = z.strictObject({
     .nullable()
     .describe('The object type of a composite key, or null for a simple key')
     .optional(),
-  prefix: Name.describe('The key begins with this text. If that ends with a letter, no letter follows').optional(),
+  prefix: Name.describe('The key begins with this text').optional(),
+  thenDigit: z.literal(true).describe('A digit follows the `prefix`').optional(),
+  word: Name.nullable()
+    .describe('The word that the key has between its first word and its ID, or after its ID. Null for none')
+    .optional(),
   key: Name.describe('The whole key').optional(),
   name: z.string().max(512).describe('The name of the event or function').optional(),
   has: z.array(Name).min(1).max(20).describe('The row has all these top-level fields, even if empty').optional(),
@@ -54,8 +58,12 @@ function narrowed(clause: Clause, split: Split): Clause[] {
   if ('field' in split) {
     return [{ ...clause, equals: [...(clause.equals ?? []), split] }];
   }
-  const [short, long] = [clause.prefix ?? '', split.prefix].toSorted((a, b) => a.length - b.length);
-  return long!.startsWith(short!) ? [{ ...clause, prefix: long }] : [];
+  const { thenDigit, prefix: own = '', ...rest } = clause;
+  if (own.startsWith(split.prefix)) {
+    return [clause];
+  }
+  const fits = split.prefix.startsWith(own) && (thenDigit === undefined || /^\d/.test(split.prefix.slice(own.length)));
+  return fits ? [{ ...rest, prefix: split.prefix }] : [];
 }
 
 /** The selectors of the rows that a split takes out of a table, and of those that stay. `taken` is empty if no row can meet both. */

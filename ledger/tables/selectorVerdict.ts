@@ -1,5 +1,5 @@
 import { keyParts } from '#trace/keys/keyParts.ts';
-import { commonType } from './recordTraits.ts';
+import { commonType, keyFormOf } from './recordTraits.ts';
 import type { Clause, Match } from './selector.ts';
 import type { Unknown } from './stateRow.ts';
 
@@ -8,7 +8,8 @@ export type Verdict = boolean | 'varies' | Unknown;
 
 export interface KeyTests {
   hasObjectType(type: string | null): Verdict;
-  hasPrefix(prefix: string): Verdict;
+  hasPrefix(prefix: string, thenDigit: boolean): Verdict;
+  hasWord(word: string | null): Verdict;
   hasKey(key: string): Verdict;
 }
 
@@ -24,7 +25,7 @@ export interface Selectable extends KeyTests {
 const doubtOf = (a: Verdict, b: Verdict): Verdict => (typeof b === 'boolean' || a === 'varies' ? a : b);
 
 function clauseVerdict(clause: Clause, rows: Selectable): Verdict {
-  const { objectType, prefix, key, name, has, equals, value, except } = clause;
+  const { objectType, prefix, thenDigit = false, word, key, name, has, equals, value, except } = clause;
   let result: Verdict = true;
   const mayHold = (verdict: Verdict) => {
     result = doubtOf(result, verdict);
@@ -32,7 +33,8 @@ function clauseVerdict(clause: Clause, rows: Selectable): Verdict {
   };
   return (
     (objectType === undefined || mayHold(rows.hasObjectType(objectType))) &&
-    (prefix === undefined || mayHold(rows.hasPrefix(prefix))) &&
+    (prefix === undefined || mayHold(rows.hasPrefix(prefix, thenDigit))) &&
+    (word === undefined || mayHold(rows.hasWord(word))) &&
     (key === undefined || mayHold(rows.hasKey(key))) &&
     (name === undefined || mayHold(rows.hasName(name))) &&
     (value === undefined || mayHold(rows.hasValue(value))) &&
@@ -60,15 +62,15 @@ export function verdictOf(select: readonly Clause[], rows: Selectable): Verdict 
 
 const endsInLetter = (text: string): boolean => /\p{L}$/u.test(text);
 
-/** `CAR` is a prefix of `CAR12`, but not of `CARRIER1`. */
-const beginsWith = (key: string, prefix: string): boolean =>
-  key.startsWith(prefix) && !(endsInLetter(prefix) && /^\p{L}/u.test(key.slice(prefix.length)));
+const beginsWith = (key: string, prefix: string, thenDigit: boolean): boolean =>
+  key.startsWith(prefix) && (!thenDigit || /^\d/.test(key.slice(prefix.length)));
 
 export function testsOfKey(key: string): KeyTests {
   const own = keyParts(key)?.objectType ?? null;
   return {
     hasObjectType: (type) => own === type || (own !== null && commonType(own) === type),
-    hasPrefix: (prefix) => beginsWith(key, prefix),
+    hasPrefix: (prefix, thenDigit) => beginsWith(key, prefix, thenDigit),
+    hasWord: (word) => keyFormOf(key).word === word,
     hasKey: (other) => key === other,
   };
 }
@@ -82,18 +84,29 @@ export function testsOfType(own: string | undefined): KeyTests {
     hasObjectType: (type) =>
       type !== null && (own === type || ((own ?? commonType(type)) === commonType(type) && 'varies')),
     hasPrefix: ifComposite,
+    hasWord: (word) => word === null,
     hasKey: ifComposite,
   };
 }
 
-/** For all simple keys with what `prefixOf` gives. @param own empty if they may begin in any way */
-export function testsOfPrefix(own: string): KeyTests {
+/**
+ * For all simple keys with what `prefixOf` and `keyFormOf` give.
+ * @param own empty if they may begin in any way
+ * @param ownWord undefined if they may have any word
+ */
+export function testsOfPrefix(own: string, ownWord: string | null | undefined): KeyTests {
   // A prefix without a separator is followed by a number.
   const mayFollow = (text: string) =>
     text.startsWith(own) && (!endsInLetter(own) || /^\d/.test(text.slice(own.length)));
   return {
     hasObjectType: (type) => type === null,
-    hasPrefix: (prefix) => (own.startsWith(prefix) ? beginsWith(own, prefix) : mayFollow(prefix) && 'varies'),
+    hasPrefix(prefix, thenDigit) {
+      if (prefix === own) {
+        return !thenDigit || endsInLetter(own) || 'varies';
+      }
+      return own.startsWith(prefix) ? !thenDigit : mayFollow(prefix) && 'varies';
+    },
+    hasWord: (word) => (ownWord === undefined ? 'varies' : ownWord === word),
     hasKey: (key) => mayFollow(key) && 'varies',
   };
 }

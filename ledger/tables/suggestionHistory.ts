@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { RecordKinds, type SuggestedTable } from './recordKinds.ts';
 import { type Selector, selectorId } from './selector.ts';
 
@@ -39,6 +40,11 @@ export class SuggestionHistory {
 
   /** A table that has stayed the same is kept once, and a new order of the tables is no change. */
   #add(found: readonly SuggestedTable[]): void {
+    const { reserved } = this.kinds;
+    // A name never moves to other records, because programs and rules of the file go by it.
+    found.forEach(
+      ({ name, variants, isEstablished }) => isEstablished && getOrMake(reserved, name, () => variants[0]!),
+    );
     const last = this.#history.at(-1);
     const known = new Map(last?.tables.map((one) => [idOf(one), one]));
     const tables = found.map((one) => known.get(idOf(one)) ?? one);

@@ -222,7 +222,10 @@ export async function answerQuestion(
       ...answer,
       columns: answer.columns.map((one) => {
         const label = one.isTotal ? one.column : shownColumn(question, savedOf, one.column);
-        return isSameColumn(label, one.column) ? one : Object.assign({}, one, { label });
+        // A field may have appeared under the same name.
+        return answer.columns.some(({ column }) => isSameColumn(label, column))
+          ? one
+          : Object.assign({}, one, { label });
       }),
       accounts: accountsIn([['key', texts]], await accountNamesOf(context.store)),
     };

@@ -1,6 +1,7 @@
 import { originOf } from '#ledger/questions/cells.ts';
-import type { TableName } from '#ledger/questions/question.ts';
+import { EVERY_NAME, type TableName } from '#ledger/questions/question.ts';
 import type { TableDefinition } from '#ledger/questions/savedTable.ts';
+import { ALL_KINDS } from '#ledger/tables/recordKinds.ts';
 import { MAX_SELECTOR_LENGTH } from '#ledger/tables/selector.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -14,6 +15,7 @@ import { columnsIfAny, type QuestionContext } from '../questions/askTables.ts';
 const TEXTS = defineTexts('tableDefinitions', {
   long: ['must have at most {max} characters as JSON', '写成 JSON 后不得超过 {max} 个字符'],
   empty: ['the table “{name}” would have no row', '表“{name}”将没有任何行'],
+  reserved: ['“{name}” is the table with all rows', '“{name}”是包含所有行的表'],
   unknown: [
     '“{column}” is none of the table’s fields, arguments or parts of its key',
     '“{column}”不是该表的字段、参数或键的组成部分',
@@ -41,6 +43,9 @@ export async function checkDefinitions(
   tables: readonly TableDefinition[],
 ): Promise<void> {
   for (const [n, { of, name: tableName, select, columns: named = [] }] of tables.entries()) {
+    if (tableName === (of === 'records' ? ALL_KINDS : EVERY_NAME)) {
+      throw refusal(`tables[${n}].name`, TEXTS.reserved({ name: tableName }));
+    }
     if (JSON.stringify(select).length > MAX_SELECTOR_LENGTH) {
       throw refusal(`tables[${n}].select`, TEXTS.long({ max: MAX_SELECTOR_LENGTH }));
     }

@@ -20,7 +20,7 @@ const order = (n: number): LedgerTransaction => ({
 const ORDERS: TableDefinition = {
   of: 'records',
   name: 'Purchases',
-  select: [{ prefix: 'order:' }],
+  select: [{ prefix: 'order:', word: null }],
   columns: [{ column: 'f5', name: 'price' }],
 };
 const from = (name: string) => ({ chaincode: 'basic', of: 'records', name }) as const;
@@ -127,6 +127,7 @@ it.each<[string, object]>([
   ['another column is called “tx.code”', { tables: [{ ...ORDERS, columns: [{ column: 'f5', name: 'tx.code' }] }] }],
   ['no such table is saved', { removes: [{ of: 'calls', name: 'Purchases' }] }],
   ['decided_meanwhile', { removes: [{ of: 'records', name: 'Purchases', seen: '2020-01-01T00:00:00.000Z' }] }],
+  ['is the table with all rows', { tables: [{ ...ORDERS, name: 'all' }] }],
   ['must have a table', {}],
 ])('saves nothing, and says: %s', async (message, change) => {
   const { ask, save } = await serve();

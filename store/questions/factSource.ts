@@ -14,9 +14,15 @@ import {
 } from '#ledger/questions/cells.ts';
 import { ALL_FUNCTIONS } from '#ledger/questions/question.ts';
 import { isWholeJson } from '#ledger/questions/valueLayout.ts';
-import { Admission } from '#ledger/tables/admission.ts';
 import { type FactPage, type FactWrite, REPLACED } from '#ledger/tables/ledgerFacts.ts';
-import { hiddenFields, INITIALISED_KEY, objectTypeOf, prefixOf, shapeOf } from '#ledger/tables/recordTraits.ts';
+import {
+  hiddenFields,
+  INITIALISED_KEY,
+  isKindField,
+  objectTypeOf,
+  prefixOf,
+  shapeOf,
+} from '#ledger/tables/recordTraits.ts';
 import { columnOf, isKeyColumn, type StateRow } from '#ledger/tables/stateRow.ts';
 import { SuggestionHistory } from '#ledger/tables/suggestionHistory.ts';
 import { MASK } from '#trace/contents/flatten.ts';
@@ -30,10 +36,10 @@ import { type Damage, DamagedRows } from './damagedRows.ts';
 import type { FactDatabase } from './factDatabase.ts';
 import type { FactVariant } from './factVariant.ts';
 import { KnownLayouts } from './knownLayouts.ts';
+import { KnownNames } from './knownNames.ts';
 import { VersionChain } from './versionChain.ts';
 
-/** Clients choose the names of functions, and chaincodes may put data into those of events. Beyond this number, a name must come back. */
-const FREE_NAMES = 250;
+const MAX_MARKS = 64;
 
 /** Stands for the value that a deletion removed, if FTL does not have it. */
 const UNSEEN: ContentValue = { form: 'text', text: '', size: 0, cut: true };
@@ -44,7 +50,14 @@ interface Target {
   readonly sample: ColumnSample | null;
 }
 
-/** What the records with one layout, and one object type or prefix, have in common. */
+/** The records with one layout, and one object type or prefix, by what `markOf` gives. */
+interface MarkedLayouts {
+  /** The position of the scalar that names the kind, or -1. */
+  readonly kindAt: number;
+  readonly byMark: Map<string, RecordLayout>;
+}
+
+/** What such records have in common. */
 interface RecordLayout {
   readonly variant: FactVariant;
   readonly cells: readonly { readonly target: Target; readonly plan: CellPlan }[];
@@ -100,14 +113,12 @@ export class FactSource {
   #hasCutKeys = false;
   /** Of the row that is being added. */
   #place = 0;
+  #client = '';
   readonly #db: FactDatabase;
   readonly #variantsById = new Map<string, FactVariant>();
-  readonly #names = {
-    calls: { known: new Set<string>(), admission: new Admission() },
-    events: { known: new Set<string>(), admission: new Admission() },
-  };
+  readonly #names = { calls: new KnownNames(), events: new KnownNames() };
   readonly #spare = spareColumns();
-  readonly #layouts = new KnownLayouts<RecordLayout>();
+  readonly #layouts = new KnownLayouts<MarkedLayouts>();
   readonly #chain = new VersionChain();
   readonly #transactionRows: RowBuffer;
   readonly #factRows: RowBuffer;
@@ -145,10 +156,15 @@ export class FactSource {
     for (const [place, txId, time, signer, called, blockTime, call, code = null] of transactions) {
       this.#transactionRows.add(place, txId, time, signer, called, blockTime, code);
       if (call !== null) {
+        this.#client = signer ?? '';
         this.#addCall(place, JSON.parse(call) as Call, code === null);
       }
     }
-    writes.forEach((write) => write[1] === INITIALISED_KEY || this.#addWrite(write));
+    const signers = new Map(transactions.map(([place, , , signer]) => [place, signer]));
+    for (const write of writes.filter(([, key]) => key !== INITIALISED_KEY)) {
+      this.#client = signers.get(write[0]) ?? '';
+      this.#addWrite(write);
+    }
     this.#db.sqlite.exec('BEGIN');
     this.#transactionRows.flush();
     this.#factRows.flush();
@@ -161,8 +177,14 @@ export class FactSource {
       const parts = { key: null, values };
       const row = new RowCells(parts);
       const hides = of === 'events' ? hiddenFields(values[0]![1]) : null;
-      const kept = of === 'invalidCalls' || this.#admits(of, own) ? own : undefined;
-      const variant = this.#variant(JSON.stringify([of, kept, hides]), { of, name: kept, hides });
+      const names = of === 'invalidCalls' ? undefined : this.#names[of];
+      const kept = names?.admits(own, this.#client) === false ? undefined : own;
+      const variant = this.#variant(JSON.stringify([of, kept, hides]), {
+        of,
+        name: kept,
+        otherNames: names?.complete,
+        hides,
+      });
       const [cells, damaged] = [cellsJson(this.#addCells(variant, row.cells)), this.#damage(row, parts)];
       this.#count(variant, false, damaged);
       this.#factRows.add(variant.number, place, 0, 0, 0, kept === undefined ? own : null, cells, damaged);
@@ -175,15 +197,6 @@ export class FactSource {
     if (event !== undefined) {
       add('events', event.name, [['', event.payload]]);
     }
-  }
-
-  #admits(of: 'calls' | 'events', name: string): boolean {
-    const { known, admission } = this.#names[of];
-    // A masked name may be any, so its rows must not hide among those with rare names.
-    if (!known.has(name) && (known.size < FREE_NAMES || name === MASK || admission.admits(name))) {
-      known.add(name);
-    }
-    return known.has(name);
   }
 
   #count(variant: FactVariant, isDeletion: boolean, damaged: Damage | null): void {
@@ -199,8 +212,11 @@ export class FactSource {
     const last = this.#chain.lastOf(keyId);
     const group = value !== null && isWholeJson(value) && !isCutKey(key) ? groupOf(key, value) : null;
     const found = group === null ? null : this.#layouts.find(group, value!.text);
+    const layout = found?.known.byMark.get(this.suggestions.kinds.markOf(key, found.texts[found.known.kindAt]));
     const { variant, members, damaged } =
-      found === null ? this.#divide(key, keyId, value, group) : this.#repeat(key, last === 0, found.known, found.texts);
+      layout === undefined
+        ? this.#divide(key, keyId, value, group, found?.known)
+        : this.#repeat(key, last === 0, layout, found!.texts);
     const cell = keyCell(key);
     variant.columns.of('key', place)!.add(cell, place);
     const isDeletion = value === null;
@@ -212,7 +228,13 @@ export class FactSource {
   }
 
   /** Finds the variant and the cells of any write. @param group set if later values with the same layout may repeat the result */
-  #divide(key: string, keyId: number, value: ContentValue | null, group: string | null): DividedWrite {
+  #divide(
+    key: string,
+    keyId: number,
+    value: ContentValue | null,
+    group: string | null,
+    known?: MarkedLayouts,
+  ): DividedWrite {
     const parts: RowParts = { key, values: value === null ? [] : [['', value]] };
     const row = new RowCells(parts);
     const record = row.parts[0]?.[1] ?? stateRowOf(key, UNSEEN);
@@ -233,19 +255,30 @@ export class FactSource {
       !scalars.some(({ isUnread }) => isUnread) &&
       (damaged === null || this.damaged.hasRoom)
     ) {
-      this.#layouts.learn(group, value!.text, scalars.length, () => ({
-        variant,
-        cells: Array.from(planOf('', scalars), ([column, plan]) => ({ target: this.#target(variant, column), plan })),
-        positions: new Map(scalars.map(({ path }, n) => [columnOf(path), n] as const).toReversed()),
-        masked: scalars.flatMap(({ path }, n) => (value!.masked?.includes(path) ? n : [])),
-        damaged: damaged === null ? null : this.damaged.share(damaged),
-      }));
+      const learn = (layouts?: MarkedLayouts): MarkedLayouts => {
+        const positions = new Map(scalars.map(({ path }, n) => [columnOf(path), n] as const).toReversed());
+        const kindAt = positions.get(shapeOf(record)?.find(isKindField) ?? '') ?? -1;
+        const own = layouts ?? { kindAt, byMark: new Map<string, RecordLayout>() };
+        own.byMark.set(structuredClone(this.suggestions.kinds.markOf(key, scalars[kindAt]?.text)), {
+          variant,
+          cells: Array.from(planOf('', scalars), ([column, plan]) => ({ target: this.#target(variant, column), plan })),
+          positions,
+          masked: scalars.flatMap(({ path }, n) => (value!.masked?.includes(path) ? n : [])),
+          damaged: damaged === null ? null : this.damaged.share(damaged),
+        });
+        return own;
+      };
+      if (known === undefined) {
+        this.#layouts.learn(group, value!.text, scalars.length, learn);
+      } else if (known.byMark.size < MAX_MARKS) {
+        learn(known);
+      }
     }
     return { variant, members, damaged };
   }
 
   #variantOfRecord(record: StateRow, isFirst: boolean): { readonly variant: FactVariant; readonly isFinal: boolean } {
-    const { variant: ofRecords, isFinal } = this.suggestions.kinds.addVersion(record, isFirst);
+    const { variant: ofRecords, isFinal } = this.suggestions.kinds.addVersion(record, isFirst, this.#client);
     const [shape, hides] = [shapeOf(record), hiddenFields(record.entry.value)];
     const form = shape === null ? 'unknown' : shape.length === 0 ? 'plain' : undefined;
     const variant = this.#variant(`${ofRecords.number} ${form} ${hides}`, { of: 'records', ofRecords, form, hides });
@@ -255,7 +288,7 @@ export class FactSource {
   /** Gives what `#divide` would, for a value with a known layout. */
   #repeat(key: string, isFirst: boolean, layout: RecordLayout, texts: string[]): DividedWrite {
     const { variant, cells, positions, masked, damaged } = layout;
-    this.suggestions.kinds.addAlike(variant.ofRecords!, key, isFirst, (field) => texts[positions.get(field) ?? -1]);
+    this.suggestions.kinds.addAlike(variant.ofRecords!, isFirst, (field) => texts[positions.get(field) ?? -1]);
     masked.forEach((n) => (texts[n] = texts[n] === MASK ? '' : texts[n]!));
     let members = this.#addCells(variant, keyPartCells(key));
     for (const { target, plan } of cells) {
@@ -270,7 +303,10 @@ export class FactSource {
     return isDamaged ? JSON.stringify(parts) : null;
   }
 
-  #variant(id: string, traits: Pick<FactVariant, 'of' | 'name' | 'ofRecords' | 'form' | 'hides'>): FactVariant {
+  #variant(
+    id: string,
+    traits: Pick<FactVariant, 'of' | 'name' | 'otherNames' | 'ofRecords' | 'form' | 'hides'>,
+  ): FactVariant {
     return getOrMake(this.#variantsById, id, () => {
       const columns = new ColumnSamples(this.#place, this.#spare);
       this.variants.push({ ...traits, number: this.variants.length, columns, rows: 0, isDamaged: false });

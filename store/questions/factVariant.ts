@@ -23,6 +23,8 @@ export interface FactVariant {
   readonly of: Exclude<TableName['of'], 'versions'>;
   /** Of the event or function. Absent for rare names among very many, which each row keeps in place of a key. */
   readonly name?: string | undefined;
+  /** For the variant of rare names: the names that had a variant from their first row on. */
+  readonly otherNames?: ReadonlySet<string> | undefined;
   readonly ofRecords?: TableVariant;
   readonly form?: Match['value'];
   /** Why its values may have more fields than FTL has read. */
@@ -33,7 +35,12 @@ export interface FactVariant {
   isDamaged: boolean;
 }
 
-const NO_KEY: KeyTests = { hasObjectType: () => false, hasPrefix: () => false, hasKey: () => false };
+const NO_KEY: KeyTests = {
+  hasObjectType: () => false,
+  hasPrefix: () => false,
+  hasWord: () => false,
+  hasKey: () => false,
+};
 
 const isNamed = (own: string, name: string, { of }: FactVariant): Verdict =>
   own === name || (of === 'events' && own === MASK && 'masked');
@@ -43,8 +50,10 @@ const isIn = (column: string, field: string): boolean => !isKeyColumn(column) &&
 const isSame = (cell: Cell | undefined, value: string): boolean =>
   typeof cell !== 'object' && canonical(cell ?? '') === canonical(value);
 
-function keyTestsOf({ objectType, prefix }: TableVariant): KeyTests {
-  return objectType === null ? testsOfPrefix(prefix) : testsOfType(objectType === OTHER ? undefined : objectType);
+function keyTestsOf({ objectType, prefix, keyForm }: TableVariant): KeyTests {
+  return objectType === null
+    ? testsOfPrefix(prefix, keyForm?.word)
+    : testsOfType(objectType === OTHER ? undefined : objectType);
 }
 
 /** All rows of a variant, as a selector sees them. */
@@ -52,7 +61,9 @@ export function wholeVariant(variant: FactVariant): Selectable {
   const { name: own, ofRecords, form, hides, columns, rows, isDamaged } = variant;
   return {
     ...(ofRecords === undefined ? NO_KEY : keyTestsOf(ofRecords)),
-    hasName: (name) => ofRecords === undefined && (own === undefined ? 'varies' : isNamed(own, name, variant)),
+    hasName: (name) =>
+      ofRecords === undefined &&
+      (own === undefined ? !variant.otherNames!.has(name) && 'varies' : isNamed(own, name, variant)),
     hasValue: (asked) => asked === form,
     hasField(field) {
       const samples = [...columns.byColumn].filter(([column]) => isIn(column, field));

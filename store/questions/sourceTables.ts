@@ -1,4 +1,4 @@
-import { ALL_FUNCTIONS, type TableName } from '#ledger/questions/question.ts';
+import { ALL_FUNCTIONS, EVERY_NAME, type TableName } from '#ledger/questions/question.ts';
 import { definitionOf, savedTypeOf, type TableDefinition } from '#ledger/questions/savedTable.ts';
 import type { Omission } from '#ledger/tables/omission.ts';
 import { ALL_KINDS, freeName } from '#ledger/tables/recordKinds.ts';
@@ -8,9 +8,6 @@ import type { FactSource } from './factSource.ts';
 import { selectionOf } from './selection.ts';
 
 // The names of a source's tables: those that users have saved, and those that FTL suggests.
-
-/** The name of the table with all events, or with all calls. */
-const EVERY_NAME = '*';
 
 /** The part of a source that a request is about. */
 export interface SourceView {

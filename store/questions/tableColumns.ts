@@ -17,6 +17,14 @@ function typeOf({ values, lists }: SeenColumn): ColumnType {
   return lists.length > 0 ? 'list' : type;
 }
 
+/** Too many fields were probably made up at once, so the real ones came before them or after them. */
+function listed(all: readonly (readonly [string, SeenColumn])[]) {
+  const repeated = all.filter(([name, { isRepeated }]) => isRepeated || name === 'key');
+  return repeated.length > MAX_COLUMNS
+    ? repeated.toSpliced(MAX_COLUMNS / 2, repeated.length - MAX_COLUMNS)
+    : all.slice(0, MAX_COLUMNS);
+}
+
 /** The columns of a table, as its rows before some place show them. */
 export class TableColumns {
   readonly samples: ReadonlyMap<string, SeenColumn>;
@@ -35,7 +43,7 @@ export class TableColumns {
 
     function typed(name: string, type: ColumnType): TableColumn {
       const label = givenName(definition, name);
-      return { name, ...(label !== name && { label }), type, origin: originOf(name) };
+      return { name, ...(label !== name && !own.has(label) && { label }), type, origin: originOf(name) };
     }
     const fixed = (types: Readonly<Record<string, ColumnType>>) =>
       Object.entries(types).map(([name, type]) => typed(name, type));
@@ -58,7 +66,7 @@ export class TableColumns {
     }
 
     const isWhole = Math.max(own.size, elements.size) <= MAX_COLUMNS;
-    this.samples = new Map([own, elements].flatMap((some) => [...some].slice(0, MAX_COLUMNS)));
+    this.samples = new Map([own, elements].flatMap((some) => listed([...some])));
     this.offered = columnsOf(this.samples);
     this.#all = isWhole ? this.offered : columnsOf(new Map([...own, ...elements]));
   }

@@ -236,13 +236,13 @@ describe('values', () => {
   });
 });
 
-const kindsWith = (...words: string[]) =>
-  engineWith(words.map((docType, n) => [`${n}-lot`, value({ docType, n })]))
+const kindsWith = (field: string, ...words: string[]) =>
+  engineWith(words.map((word, n) => [`${n}-lot`, value({ [field]: word, n })]))
     .everything()
     .map(([{ name }]) => name);
 
 describe('values that repeat a layout', () => {
-  const NAMES = ['x', 'y', 'x.y', 'key', 'value', '', 'a"b'].map((name) => JSON.stringify(name));
+  const NAMES = ['x', 'y', 'docType', 'x.y', 'key', 'value', '', 'a"b'].map((name) => JSON.stringify(name));
   const SCALARS = [
     '1',
     '-1.50e+2',
@@ -287,8 +287,12 @@ describe('values that repeat a layout', () => {
   );
 
   it('lose the name that a field gave their kind, if a later one has another word there', () => {
-    expect(kindsWith('lot', 'lot', 'lot')).toContain('lot');
-    expect(kindsWith('lot', 'lot', 'box')).not.toContain('lot');
+    expect(kindsWith('sort', 'lot', 'lot', 'lot')).toContain('lot');
+    expect(kindsWith('sort', 'lot', 'lot', 'box')).not.toContain('lot');
+  });
+
+  it('are of two kinds if their docType differs', () => {
+    expect(new Set(kindsWith('docType', 'lot', 'lot', 'box', 'box'))).toEqual(new Set(['lot', 'box']));
   });
 });
 

@@ -23,6 +23,9 @@ const oneByOne = (engine: GrowingEngine, writes: readonly Write[]) =>
 const SUM = { as: 'sum', total: 'sum', column: 'amount' } as const;
 const MASKED: ContentValue = { form: 'masked', text: '', size: 9 };
 
+const people = (docType: string, fields: object) =>
+  some(6, (n) => [hash([docType, n, Object.keys(fields)]), { docType, ...fields }]);
+
 describe('suggested tables', () => {
   const oldOrders = some(3, (n) => [`order:${n}`, { buyer: 'ann', item: 'tea', status: 'done', amount: 100 }]);
 
@@ -44,7 +47,71 @@ describe('suggested tables', () => {
       ...some(2, (n) => [`ID${n}`, { docType: 'car', seats: n, make: n }]),
       ...some(1, (n) => [`ID9${n}`, { docType: 'driver', born: n, licence: n }]),
     ]);
-    expect(engine.counts()).toEqual({ order: 3, order_item: 4, 'order-2': 2, order_count: 1, car: 2, driver: 1 });
+    expect(engine.counts()).toEqual({ order: 3, order_item: 4, order_payment: 2, order_count: 1, car: 2, driver: 1 });
+  });
+
+  const assets = some(8, (n) => [`asset${n}`, { id: n, colour: n, size: n }]);
+
+  it.each<[string, Write[][], Record<string, number>]>([
+    [
+      'a field for the kind, whatever the other fields are',
+      [
+        people('doctor', { name: 1, spec: 1 }),
+        people('patient', { name: 1, born: 1 }),
+        people('nurse', { name: 1, spec: 1 }),
+        people('patient', { full: 1, insurer: 1 }),
+      ],
+      { doctor: 6, nurse: 6, patient: 12 },
+    ],
+    [
+      'the words at the end of keys',
+      [
+        some(4, (n) => [`user_${n}`, { name: n }]),
+        ...['balance', 'frozen'].map((word) => some(3, (n) => [`user_${n}_${word}`, { amount: n }])),
+        some(2, (n) => [`user_${n}_limit`, '5']),
+      ],
+      { user: 4, user_balance: 3, user_frozen: 3, user_limit: 2 },
+    ],
+    [
+      'a numbered word at the end of keys',
+      [assets, some(3, (n) => [`asset${n}_bid1`, { bidder: n }])],
+      { asset: 8, asset_bid: 3 },
+    ],
+    [
+      'no word that is data',
+      [
+        ['ann', 'bob'].flatMap((who) => some(3, (n) => [`${who}_${n}`, { owner: who, size: n }])),
+        ['ann', 'bob'].flatMap((who) => some(3, (n) => [`vote_${n}_${who}`, { voter: who }])),
+        ['SAT', 'PUN'].flatMap((area) => some(2, (n) => [`MH-${area}-${n}`, { plot: n }])),
+      ],
+      { 'owner+size': 6, vote: 6, MH: 4 },
+    ],
+    [
+      'keys, if a record is emptied',
+      [
+        some(3, (n) => [`cart:${'ghi'[n]}`, [{ sku: n }]]),
+        some(2, (n) => [`profile:${'gh'[n]}`, { name: n }]),
+        [
+          ['cart:g', contentValue([])],
+          ['profile:h', contentValue({})],
+        ],
+      ],
+      { cart: 3, profile: 2 },
+    ],
+  ])('go by %s', (_how, blocks, counts) => {
+    expect(blocks.reduce((own, writes) => own.write(...writes), new GrowingEngine()).counts()).toEqual(counts);
+    expect(oneByOne(new GrowingEngine(), blocks.flat()).counts()).toEqual(counts);
+  });
+
+  it('give neither their name nor their selector to a later kind', () => {
+    const engine = new GrowingEngine().write(...assets);
+    const { from } = engine.tables()[0]!;
+    engine.write(...some(3, (n) => [hash(n), { id: n, colour: n, size: n }]));
+    engine.write(...some(2, (n) => [`asset${n}_audit`, { by: n, at: n }]));
+    expect(engine.counts()).toEqual({ 'id+colour+size': 11, asset_audit: 2 });
+    for (const named of [from, table('asset')]) {
+      expect(engine.ask({ from: named })).toMatchObject({ count: 8, omissions: [{ kind: 'unselected', count: 3 }] });
+    }
   });
 
   it('keep a name that FTL has replaced, and count the alike records that its selector leaves out', () => {
@@ -138,6 +205,20 @@ describe('a client that makes up names', () => {
     ]);
   });
 
+  it('hides nothing of another client by repeating its names', { timeout: 60_000 }, () => {
+    const engine = inBlocks([...junk('', 3), ...junk('loan:', 3)]);
+    engine.call(...Array.from({ length: 1500 }, (_, n) => call(`f${Math.floor(n / 3)}`)));
+    engine.signer = 'Org2MSP/bob';
+    engine.write(...some(1, () => [hash('car'), { make: 1, seats: 1 }]), ...some(2, (n) => [`loan:${n}`, { vat: n }]));
+    engine.call(call('Refund'));
+    expect([engine.counts(), engine.counts('calls'), engine.counts('events')]).toMatchObject([
+      { 'make+seats': 1 },
+      { Refund: 1 },
+      { Refund: 1 },
+    ]);
+    expect(engine.columns(table('loan'))).toContain('vat');
+  });
+
   it('hides no later field of the same table', { timeout: 60_000 }, () => {
     const engine = inBlocks(junk('loan:', 1)).write(
       ...some(3, (n) => [`loan:${n}`, { terms: { years: n }, amount: 7 }]),
@@ -193,6 +274,19 @@ describe('saved tables', () => {
     expect(engine.ask({ from: table('order-2') }).count).toBe(4);
   });
 
+  it('take every key with a beginning when they are split by it', () => {
+    const own = new GrowingEngine().write(
+      ...['INVd47a', 'INV47ad', 'POd47a', 'PO47ad'].map((key): Write => [key, contentValue({ n: 1 })]),
+    );
+    const { taken, rest } = splitSelector(own.tables()[0]!.select, { prefix: 'INV' });
+    expect([taken, rest].map((select) => own.ask({ from: table('x', 'records', select) }).count)).toEqual([2, 2]);
+  });
+
+  it('refuse the name of a column that a later field has too', () => {
+    engine.saved = [{ of: 'records', name: 'order', select: orders, columns: [{ column: 'amount', name: 'region' }] }];
+    expect(() => engine.ask({ from: table('order'), show: ['region'] })).toThrow('both a field and the name');
+  });
+
   it('lend their names of columns to a question, which keeps those of the ledger', () => {
     engine.saved = [{ of: 'records', name: 'Orders', select: orders, columns: [{ column: 'amount', name: 'price' }] }];
     const { question, cells } = engine.ask({
@@ -219,6 +313,7 @@ function drawWrite(dice: Dice, progress: number): Write {
     `order:${id}`,
     `order:item:${id}`,
     `order:${'abcdef'[id]}x`,
+    `order:${id}_note`,
     `CAR${id}`,
     `CAR_${id}`,
     `CARRIER${id}`,
@@ -257,7 +352,7 @@ it.each(simulationSeeds(25))('never changes an answer about a block when the led
   for (let n = 1; n <= BLOCKS; n++) {
     all.push(Array.from({ length: 1 + dice.below(3) }, () => drawWrite(dice, n / BLOCKS)));
     const tables = engine.write(...all.at(-1)!).tables(dice.pick(['records', 'versions'] as const));
-    for (let count = 0; count < 3 && tables.length > 0; count++) {
+    for (let count = 0; count < 4 && tables.length > 0; count++) {
       const [from, other] = [dice.pick(tables), dice.pick(tables)].map((one) => dice.pick([one.from, one.table]));
       const joins = [
         { as: 'b', table: other!, on: [{ column: 'amount', equals: 'amount' }], keep: 'unmatched' as const },
@@ -299,7 +394,11 @@ it.each(simulationSeeds(25))('selects the versions that a plain loop selects (se
     [{ objectType: 'log' }, (key) => keyParts(key)?.objectType.startsWith('log') === true],
     [{ objectType: 'log_1' }, (key) => keyParts(key)?.objectType === 'log_1'],
     [{ objectType: null }, (key) => keyParts(key) === null],
-    [{ prefix: 'CAR' }, (key) => /^CAR[\d_]/.test(key)],
+    [{ prefix: 'CAR' }, (key) => key.startsWith('CAR')],
+    [{ prefix: 'CAR', thenDigit: true }, (key) => /^CAR\d/.test(key)],
+    [{ prefix: 'order:', thenDigit: true }, (key) => /^order:\d/.test(key)],
+    [{ word: 'item' }, (key) => key.includes('item')],
+    [{ word: null }, (key) => !/item|note/.test(key)],
     [{ prefix: 'order' }, (key) => key.startsWith('order:')],
     [{ prefix: 'order:item' }, (key) => key.startsWith('order:item')],
     [{ key: 'CAR3' }, (key) => key === 'CAR3'],

@@ -14,6 +14,7 @@ export type Write = readonly [key: string, value: ContentValue | null];
 /** The engine for questions in this process, with a chaincode to which blocks are added one at a time. */
 export class GrowingEngine {
   block = 0;
+  signer = 'Org1MSP/ann';
   saved: readonly TableDefinition[] = [];
   readonly #engine = new TableEngine();
   readonly #keys = new Map<string, number>();
@@ -38,7 +39,7 @@ export class GrowingEngine {
 
   #transactions(calls: readonly (string | null)[]): FactTransaction[] {
     const start = startOf(++this.block);
-    return calls.map((call, n) => [start + n, `tx${start + n}`, '2024-01-01T00:00:00Z', 'Org1MSP/ann', 'Put', 0, call]);
+    return calls.map((call, n) => [start + n, `tx${start + n}`, '2024-01-01T00:00:00Z', this.signer, 'Put', 0, call]);
   }
 
   #extents(block = this.block) {
@@ -59,6 +60,11 @@ export class GrowingEngine {
   /** The rows of each listed table, by its name. */
   counts(of?: TableName['of']): Record<string, number> {
     return Object.fromEntries(this.tables(of).map(({ table, count }) => [table.name, count]));
+  }
+
+  columns(table: TableName): string[] {
+    const { columns } = this.#engine.db.limited(() => this.#engine.describe(this.#extents(), { ...table, ...PLACE }));
+    return columns.map(({ name }) => name);
   }
 
   ask(asked: Question) {

@@ -36,10 +36,7 @@ export const editingTexts = definePageTexts('editingTables', {
   field: ['Field', '字段'],
   value: ['Value of the rows that move', '要移出的行的值'],
   prefix: ['The keys that move begin with', '要移出的键的开头'],
-  prefixHint: [
-    'Keys: {examples}. A beginning must end with a whole word: CAR takes CAR12, but not CARRIER1.',
-    '键示例：{examples}。开头须以完整的词结束：CAR 匹配 CAR12，但不匹配 CARRIER1。',
-  ],
+  prefixHint: ['Keys: {examples}.', '键示例：{examples}。'],
   otherPrefix: ['No key of this table can begin with this text.', '此表的键不可能以此文本开头。'],
   newName: ['Name of the new table', '新表的名称'],
 
