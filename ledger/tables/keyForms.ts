@@ -64,8 +64,9 @@ export function byFinalWord(group: Variant[]): Variant[][] {
   const parts = Map.groupBy(group, ({ keyForm }) => (keyForm?.isWordLast === true ? keyForm.word : null));
   const worded = [...parts].filter(([word]) => word !== null);
   const labels = worded.flatMap(([word, part]) => (countOf(part) > 1 && !isInAField(word!, part) ? [part] : []));
-  const hasOverflowed = group.some(({ keyForm }) => keyForm === null);
-  if (!isOfOnePrefix(group) || hasOverflowed || worded.length > Math.min(MAX_FINAL_WORDS, 2 * labels.length)) {
+  // `lot_7_leftover` is a lot if it has the fields of `lot_7`. Plain values are all alike, so only too many words speak against theirs.
+  const isOneKind = hasFields(group) ? parts.has(null) : group.some(({ keyForm }) => keyForm === null);
+  if (!isOfOnePrefix(group) || isOneKind || worded.length > Math.min(MAX_FINAL_WORDS, 2 * labels.length)) {
     return [group];
   }
   const rest = [...parts.values()].filter((part) => !labels.includes(part)).flat();

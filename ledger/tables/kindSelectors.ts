@@ -93,11 +93,8 @@ function matchesOf(cluster: Kind, simple: readonly Kind[]): Match[] {
   // If all keys are a prefix and a number, a later `order_7_note` is probably another kind. If it is not, the answers say so.
   const isBare =
     commonWord(variants) === null && countOf(variants) > 1 && variants.every((one) => one.keyForm!.isNumbered);
-  const ofKeys: Match = {
-    prefix,
-    ...(labelOf(prefix) === prefix && { thenDigit: true }),
-    ...((word !== undefined || isBare) && { word: word ?? null }),
-  };
+  const ofPrefix: Match = { prefix, ...(labelOf(prefix) === prefix && { thenDigit: true }) };
+  const ofKeys = word !== undefined || isBare ? { ...ofPrefix, word: word ?? null } : ofPrefix;
   const sharing = simple.filter((one) => commonPrefix(one.variants) === prefix);
   // One kind keeps all keys of a shared prefix, apart from those of its rivals.
   const [main] = sharing
@@ -108,7 +105,9 @@ function matchesOf(cluster: Kind, simple: readonly Kind[]): Match[] {
   }
   const rivals = others.filter((other) => commonPrefix(other) === prefix).flat();
   const matches = byTag(variants, tag) ?? (isNamedByKey(variants) ? [{ key: firstKey }] : byFields(variants, rivals));
-  return matches.length === 0 ? [ofKeys] : matches.map((one) => (one.key ? one : Object.assign({}, ofKeys, one)));
+  return matches.length === 0
+    ? [ofKeys]
+    : matches.map((one) => (one.key ? one : Object.assign({}, one.equals ? ofPrefix : ofKeys, one)));
 }
 
 /** An exception need not repeat what its clause says. */

@@ -54,8 +54,8 @@ export function clustersOf<Own extends Variant>(variants: readonly Own[]): Clust
     } else {
       // Without a prefix, only unknown fields may be those of the one kind.
       for (const one of own) {
-        const alike = fitting.filter((group) => !haveOtherKeys([one], withPrefix(group, prefix)));
-        (alike.length === 1 && (prefix !== '' || !one.shape) ? alike[0]! : rest).push(one);
+        const possible = fitting.filter((group) => !haveOtherKeys([one], withPrefix(group, prefix)));
+        (possible.length === 1 && (prefix !== '' || !one.shape) ? possible[0]! : rest).push(one);
       }
     }
   }

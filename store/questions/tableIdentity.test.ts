@@ -78,6 +78,11 @@ describe('suggested tables', () => {
       { asset: 8, asset_bid: 3 },
     ],
     [
+      'fields, if some keys have a further word',
+      [assets, some(2, (n) => [`asset${n}-leftover`, { id: n, colour: n, size: n }])],
+      { asset: 10 },
+    ],
+    [
       'no word that is data',
       [
         ['ann', 'bob'].flatMap((who) => some(3, (n) => [`${who}_${n}`, { owner: who, size: n }])),
