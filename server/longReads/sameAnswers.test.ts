@@ -8,8 +8,8 @@ import { AccountsFile } from '../access/accountsFile.ts';
 import { AuditTrail } from '../access/auditTrail.ts';
 import { declaredLongReads } from '../http/longRead.ts';
 
-/** A tile needs a saved question. */
-const IDS = new Set([...REACH_WORKERS, 'saveQuestion']);
+/** These changes read a ledger too, and a tile needs a saved question. */
+const IDS = new Set([...REACH_WORKERS, 'saveQuestion', 'saveTables']);
 
 /** Makes every call of the long operations, as a user with the right to see contents, one without it, and one of another organisation. */
 async function sweep(storeUrl: () => string) {

@@ -160,7 +160,7 @@ test('splits, merges and removes tables, while a bookmark keeps its rows', async
   await dialog.getByRole('alert').getByText('No key of this table can begin').waitFor();
   await dialog.getByLabel('The keys that move begin with').fill('order-9');
   await press('Split table');
-  await dialog.getByRole('alert').getByText('FTL knows no row').waitFor();
+  await dialog.getByRole('alert').getByText('would have no row').waitFor();
   await dialog.getByLabel('The keys that move begin with').fill('order-3');
   await submit('Split table');
   await expect.poll(records).toEqual(['licence 2 suggested', 'online 1 saved', 'order 1 saved', 'order-3 1 saved']);

@@ -18,6 +18,7 @@ export function useArgumentNames(trace: Trace, { chaincode, arguments: given = [
     },
     hasObjectType: undecided,
     hasPrefix: undecided,
+    hasWord: undecided,
     hasKey: undecided,
     hasField: undecided,
     hasValue: undecided,

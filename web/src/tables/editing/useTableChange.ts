@@ -5,9 +5,7 @@ import type { TableDefinition } from '#ledger/questions/savedTable.ts';
 import { ask } from '../../shared/api/client.ts';
 import { type SavedTableList, savedTablesQuery } from '../../shared/api/savedTables.ts';
 import { useMappingChange } from '../../shared/mappings/queries.ts';
-import { problemWords } from '../../shared/model/problemWords.ts';
 import { serverText } from '../../shared/model/serverText.ts';
-import { userText } from '../../shared/model/userText.ts';
 import { tableParameters } from '../tableIdentity.ts';
 import type { Change } from './changes.ts';
 
@@ -60,10 +58,5 @@ export function useTableChange(place: Place, list: SavedTableList, onSaved: () =
     const at = column === undefined ? (isTyped ? 'name' : part === 'select' && 'rows') : { column };
     return at === false ? [] : [{ at, message: serverText(message, translations).text }];
   });
-  // A part of a split without rows is refused as a whole, with no path.
-  if (error?.problem.code === 'invalid_request' && error.problem.issues === undefined) {
-    const { title, detail = title } = problemWords(error.problem);
-    refusals.push({ at: 'rows', message: userText(detail) });
-  }
   return { seen, save, reset, error, refusal: refusals[0], isPending: isPreparing || isPending };
 }
