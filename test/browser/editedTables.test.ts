@@ -78,7 +78,9 @@ test('shows the names of a table and its columns everywhere, and keeps the ledge
 
   await page.getByRole('heading', { name: /“Sales” records.*<i>buyer equals/ }).waitFor();
   await page.getByRole('button', { name: 'Saved' }).waitFor();
-  expect(await page.locator('.answer-heading:focus').getAttribute('title')).toBe('In the ledger: b');
+  await expect
+    .poll(() => page.locator('.answer-heading:focus').getAttribute('title'), { timeout: 20_000 })
+    .toBe('In the ledger: b');
   await step('Where').getByTitle('<i>buyer').waitFor();
   await choose('Sort by', 'Sort by', '<i>buyer');
   await page.waitForURL(/sort/);
@@ -86,7 +88,7 @@ test('shows the names of a table and its columns everywhere, and keeps the ledge
     from: { select: [{ prefix: 'order-' }] },
     sort: { column: 'b' },
   });
-  expect(await link('Life cycle').getAttribute('href')).not.toContain('kind=');
+  await expect.poll(() => link('Life cycle').getAttribute('href'), { timeout: 20_000 }).not.toContain('kind=');
 
   await press('Alert me');
   await page.getByLabel('Name of the rule').fill('Harbour buys');
@@ -106,7 +108,7 @@ test('shows the names of a table and its columns everywhere, and keeps the ledge
   await submit('Save names');
   await page.getByRole('term').getByText('customer').waitFor();
   await link('licence').click();
-  expect(await link('Life cycle').getAttribute('href')).toContain('kind=licence');
+  await expect.poll(() => link('Life cycle').getAttribute('href'), { timeout: 20_000 }).toContain('kind=licence');
   await press('Join a table');
   await page.getByRole('menuitem', { name: /“Sales” records.*2 of 2 rows match/ }).click();
   await page.getByRole('columnheader', { name: '<i>buyer of Sales' }).waitFor();
