@@ -9,7 +9,7 @@ const MAX_CLIENTS = 20;
 const OWN_PLACES = 10;
 
 /**
- * Decides which names get a place in memory when all free places are taken. Clients choose keys, fields and functions, so whoever comes first
+ * Decides which names get a place in memory when all free places are taken. Clients choose keys, fields and functions, so the first client
  * must not keep out all others: each client has some places, and a name that keeps coming back is admitted. The places grow with the
  * logarithm of the rows.
  */

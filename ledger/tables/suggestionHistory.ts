@@ -38,7 +38,7 @@ export class SuggestionHistory {
     }
   }
 
-  /** A table that has stayed the same is kept once, and a new order of the tables is no change. */
+  /** A table that has stayed the same is kept once, and a new order of the tables adds no entry. */
   #add(found: readonly SuggestedTable[]): void {
     const { reserved } = this.kinds;
     // A name never moves to other records, because programs and rules of the file go by it.

@@ -3,11 +3,14 @@ import type { SavedChoices } from '#ledger/assets/savedMapping.ts';
 import { readerChoices } from '#store/ledgerIndex/readerChoices.ts';
 import { CHOICES_CHANGED, type ChoiceChange, choicesSavedBy } from '#store/savedChoices.ts';
 import { EVERYTHING } from '#trace/rules/rule.ts';
+import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
 import { isBound } from '#trace/visibility.ts';
 import type { AssetsContext } from '../assets/openAssets.ts';
 import { type ChaincodeChoice, channelOfChaincode } from '../contents/chaincodeChannel.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
+import { invalidInput } from '../http/problems.ts';
 import { deciderOf } from '../journal/decisionSchemas.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
 
@@ -18,6 +21,8 @@ const TEXTS = defineTexts('changeChoices', {
 export const ENTITLED = `Only operators with the right to see contents may do so. What an account without limits saves applies to all who see the whole channel. What a limited account saves applies only to accounts with the same limits.`;
 
 export type ChoicesContext = AssetsContext & RulesContext;
+
+export const refusal = (path: string, message: Text) => invalidInput([{ path, ...messageOf(message) }], 'body');
 
 export const rightsToSave = (principal: Principal) => ({
   decider: deciderOf(principal),

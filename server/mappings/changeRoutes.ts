@@ -1,21 +1,19 @@
 import { definedMappings } from '#ledger/assets/definedMappings.ts';
 import { type SavedChoices, SavedMapping } from '#ledger/assets/savedMapping.ts';
 import { readerChoices } from '#store/ledgerIndex/readerChoices.ts';
-import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Text } from '#trace/texts/text.ts';
 import type { AssetsContext } from '../assets/openAssets.ts';
 import { NEEDS_RIGHT } from '../assets/routes.ts';
 import { channelOfChaincode } from '../contents/chaincodeChannel.ts';
 import { given } from '../http/given.ts';
 import { jsonOperation } from '../http/operation.ts';
-import { ApiProblem, invalidInput } from '../http/problems.ts';
+import { ApiProblem } from '../http/problems.ts';
 import type { Seen } from '../http/seenVersion.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import { requireSeenEntry } from '../journal/decisionSchemas.ts';
 import { CHANGE_PROBLEMS } from '../register/routes.ts';
 import type { LedgerIndexOptions } from '#store/ledgerIndex/ledgerIndexes.ts';
-import { changeChoices, type ChoicesContext, ENTITLED, rightsToSave } from './changeChoices.ts';
+import { changeChoices, type ChoicesContext, ENTITLED, refusal, rightsToSave } from './changeChoices.ts';
 import * as EXAMPLES from './examples.ts';
 import { LineageChoice, MappingRemoval, NewLineageChoice, NewMapping, PlaceQuery } from './schemas.ts';
 
@@ -46,8 +44,6 @@ const CHANGE = { method: 'post', tag: 'decisions', problems: [...CHANGE_PROBLEMS
 const OF_MAPPING = { ...CHANGE, problems: [...CHANGE.problems, 'assets_not_found'] } as const;
 
 type Context = ChoicesContext & { readonly options: { readonly ledgers?: LedgerIndexOptions } };
-
-const refusal = (path: string, message: Text) => invalidInput([{ path, ...messageOf(message) }], 'body');
 
 export const saveMapping = jsonOperation({
   ...OF_MAPPING,

@@ -3,13 +3,11 @@ import { EVERY_NAME, type TableName } from '#ledger/questions/question.ts';
 import type { TableDefinition } from '#ledger/questions/savedTable.ts';
 import { ALL_KINDS } from '#ledger/tables/recordKinds.ts';
 import { MAX_SELECTOR_LENGTH } from '#ledger/tables/selector.ts';
-import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { Text } from '#trace/texts/text.ts';
 import type { ChaincodeChoice } from '../contents/chaincodeChannel.ts';
 import { longPart } from '../http/longPart.ts';
 import type { Principal } from '../http/principal.ts';
-import { invalidInput } from '../http/problems.ts';
+import { refusal } from '../mappings/changeChoices.ts';
 import { columnsIfAny, type QuestionContext } from '../questions/askTables.ts';
 
 const TEXTS = defineTexts('tableDefinitions', {
@@ -23,8 +21,6 @@ const TEXTS = defineTexts('tableDefinitions', {
   twice: ['“{column}” has a name already', '“{column}”已有名称'],
   taken: ['another column is called “{name}”', '已有名为“{name}”的列'],
 });
-
-export const refusal = (path: string, message: Text) => invalidInput([{ path, ...messageOf(message) }], 'body');
 
 const columnsOfTable = longPart({
   id: 'columnsOfTable',

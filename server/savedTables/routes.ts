@@ -10,12 +10,12 @@ import { ApiProblem } from '../http/problems.ts';
 import { seenField } from '../http/seenVersion.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import { By, requireSeenEntry } from '../journal/decisionSchemas.ts';
-import { changeChoices, type ChoicesContext, ENTITLED, rightsToSave } from '../mappings/changeChoices.ts';
+import { changeChoices, type ChoicesContext, ENTITLED, refusal, rightsToSave } from '../mappings/changeChoices.ts';
 import { PlaceQuery, Rights } from '../mappings/schemas.ts';
 import type { QuestionContext } from '../questions/askTables.ts';
 import { QUESTION_BODY_BYTES } from '../questions/questionParameter.ts';
 import { CHANGE_PROBLEMS } from '../register/routes.ts';
-import { checkDefinitions, refusal } from './checkDefinitions.ts';
+import { checkDefinitions } from './checkDefinitions.ts';
 
 const MAX_SAVED_TABLES = 100;
 const MAX_CHANGED = 20;

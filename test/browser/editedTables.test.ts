@@ -183,7 +183,7 @@ test('splits, merges and removes tables, while a bookmark keeps its rows', async
   expect(complaints).toEqual([REFUSED, REFUSED]);
 });
 
-test('tells of a change that somebody else saved meanwhile, and then keeps both changes', async () => {
+test('reports a change that somebody else saved meanwhile, and then keeps both changes', async () => {
   const { page, dialog, edit, submit, press } = await start();
   await page.goto('/tables');
   await edit('TransferAsset');

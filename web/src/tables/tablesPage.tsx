@@ -126,7 +126,7 @@ function QuestionView({ question, list }: ListProps & { readonly question: Quest
     JSON.stringify(Question.safeParse(withSelectors(one, question, asked.settled)).data) as string | undefined;
   const change = (draft: Draft) => {
     const next = addressOf(finished({ ...draft, undecided: undefined }));
-    // Gaining a selector is no reason for another entry in the browser's history.
+    // Gaining a selector adds no entry to the browser's history.
     const written = next === undefined || next === addressOf(readQuestion(state.written)!) ? state.written : next;
     setState({ ...state, draft, written, isRefused: next === undefined });
     if (written !== state.written) {
